@@ -225,7 +225,7 @@ channels:
     x-dead-letters: capi.poolinstances.desired.v1.dlq
   capi.poolinstances.observed.v1:
     address: capi.poolinstances.observed.v1
-    title: The instances of pools in their clouds
+    title: Observed state of the cloud instances of MachinePools
     description: "State: a record is the whole state of one object, the latest revision wins; a null value means that the object is deleted."
     messages:
       PoolInstancesObserved:
@@ -289,7 +289,7 @@ channels:
     x-dead-letters: capi.controlplane.observed.v1.dlq
   capi.controlplanemachines.observed.v1:
     address: capi.controlplanemachines.observed.v1
-    title: What control planes know of their Machines
+    title: "State of control plane Machines, as observed by their control plane"
     description: "State: a record is the whole state of one object, the latest revision wins; a null value means that the object is deleted."
     messages:
       ControlPlaneMachinesObserved:
@@ -321,7 +321,7 @@ channels:
     x-dead-letters: capi.bootstrap.desired.v1.dlq
   capi.bootstrap.observed.v1:
     address: capi.bootstrap.observed.v1
-    title: "Whether machines have bootstrap data, without the data"
+    title: Whether each machine's bootstrap data is ready; the data itself is not included
     description: "State: a record is the whole state of one object, the latest revision wins; a null value means that the object is deleted."
     messages:
       BootstrapObserved:
@@ -401,7 +401,7 @@ channels:
     x-dead-letters: capi.inframachine.observed.v1.dlq
   capi.resource.changed.v1:
     address: capi.resource.changed.v1
-    title: "Kinds without a topic of their own: identity and digest, never contents"
+    title: "Objects of kinds that have no topic of their own: only their identity and digest, never their contents"
     description: "State: a record is the whole state of one object, the latest revision wins; a null value means that the object is deleted."
     messages:
       ResourceChanged:
@@ -418,7 +418,7 @@ channels:
   capi.machine.commands.v1:
     address: capi.machine.commands.v1
     title: Requests to machine-svc for Machines
-    description: "Commands: each requests an action from the only owner of a kind, once per id."
+    description: "Commands: each record requests an action from the service that owns the kind. The action runs once per id."
     messages:
       CreateMachine:
         $ref: "#/components/messages/CreateMachine"
@@ -438,7 +438,7 @@ channels:
   capi.bootstrap.commands.v1:
     address: capi.bootstrap.commands.v1
     title: Requests to controlplane-svc for bootstrap configurations
-    description: "Commands: each requests an action from the only owner of a kind, once per id."
+    description: "Commands: each record requests an action from the service that owns the kind. The action runs once per id."
     messages:
       PrepareBootstrap:
         $ref: "#/components/messages/PrepareBootstrap"
@@ -455,8 +455,8 @@ channels:
     x-dead-letters: capi.bootstrap.commands.v1.dlq
   capi.provisioning.aws.commands.v1:
     address: capi.provisioning.aws.commands.v1
-    title: "Requests to the provider aws for hosts, and for its own kinds of bootstrap configuration"
-    description: "Commands: each requests an action from the only owner of a kind, once per id."
+    title: "Requests to the provider aws for instances, and for its own kinds of bootstrap configuration"
+    description: "Commands: each record requests an action from the service that owns the kind. The action runs once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
@@ -477,8 +477,8 @@ channels:
     x-dead-letters: capi.provisioning.aws.commands.v1.dlq
   capi.provisioning.vsphere.commands.v1:
     address: capi.provisioning.vsphere.commands.v1
-    title: "Requests to the provider vsphere for hosts, and for its own kinds of bootstrap configuration"
-    description: "Commands: each requests an action from the only owner of a kind, once per id."
+    title: "Requests to the provider vsphere for instances, and for its own kinds of bootstrap configuration"
+    description: "Commands: each record requests an action from the service that owns the kind. The action runs once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
@@ -499,8 +499,8 @@ channels:
     x-dead-letters: capi.provisioning.vsphere.commands.v1.dlq
   capi.provisioning.azure.commands.v1:
     address: capi.provisioning.azure.commands.v1
-    title: "Requests to the provider azure for hosts, and for its own kinds of bootstrap configuration"
-    description: "Commands: each requests an action from the only owner of a kind, once per id."
+    title: "Requests to the provider azure for instances, and for its own kinds of bootstrap configuration"
+    description: "Commands: each record requests an action from the service that owns the kind. The action runs once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
@@ -521,8 +521,8 @@ channels:
     x-dead-letters: capi.provisioning.azure.commands.v1.dlq
   capi.provisioning.maas.commands.v1:
     address: capi.provisioning.maas.commands.v1
-    title: "Requests to the provider maas for hosts, and for its own kinds of bootstrap configuration"
-    description: "Commands: each requests an action from the only owner of a kind, once per id."
+    title: "Requests to the provider maas for instances, and for its own kinds of bootstrap configuration"
+    description: "Commands: each record requests an action from the service that owns the kind. The action runs once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
@@ -562,7 +562,7 @@ channels:
     x-dead-letters: capi.manifests.v1.dlq
   capi.manifests.results.v1:
     address: capi.manifests.results.v1
-    title: "Result of each submitted object, with the reason of a refusal"
+    title: "Result of each submitted object, with the reason if it was rejected"
     description: "Log: events or submissions, kept for a week."
     messages:
       ManifestResult:
@@ -610,8 +610,8 @@ channels:
     x-dead-letters: capi.history.v1.dlq
   capi.provisioning.commands.v1:
     address: "capi.provisioning.{provider}.commands.v1"
-    title: "Requests to the provider {provider} for hosts, and for its own kinds of bootstrap configuration"
-    description: "Commands: each requests an action from the only owner of a kind, once per id."
+    title: "Requests to the provider {provider} for instances, and for its own kinds of bootstrap configuration"
+    description: "Commands: each record requests an action from the service that owns the kind. The action runs once per id."
     messages:
       ProvisionMachine:
         $ref: "#/components/messages/ProvisionMachine"
@@ -810,7 +810,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -1009,7 +1009,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -1280,7 +1280,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -1441,7 +1441,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -1679,7 +1679,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -1859,7 +1859,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -2078,7 +2078,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -2215,7 +2215,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -2413,7 +2413,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -2572,7 +2572,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -2774,7 +2774,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -2911,7 +2911,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -3113,7 +3113,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -3314,7 +3314,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -3554,7 +3554,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -3794,7 +3794,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -3999,7 +3999,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -4228,7 +4228,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -4416,7 +4416,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -4546,7 +4546,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -4725,7 +4725,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -4858,7 +4858,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -5080,7 +5080,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -5216,7 +5216,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -5437,7 +5437,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -5577,7 +5577,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -5730,7 +5730,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -5784,7 +5784,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -5850,7 +5850,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -5955,7 +5955,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -6010,7 +6010,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -6129,7 +6129,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -6182,7 +6182,7 @@ components:
         kafka:
           key:
             type: string
-            description: "namespace/cluster is best, since only submissions with one key keep their order. The results have the same key, and the same submission id unless the record has an id of its own"
+            description: "Use namespace/cluster, because only submissions with the same key are processed in order. The results have the same key. They also have the same submission id, unless the record has an id of its own"
           bindingVersion: 0.5.0
       payload:
         schemaFormat: application/vnd.apache.avro+json;version=1.12.0
@@ -6401,7 +6401,7 @@ components:
         kafka:
           key:
             type: string
-            description: namespace/cluster/kind/name; an empty cluster stands for none
+            description: namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster
             pattern: "^[^/]*/[^/]*/[^/]+/[^/]*$"
           bindingVersion: 0.5.0
       payload:
@@ -6496,7 +6496,7 @@ components:
         kafka:
           key:
             type: string
-            description: "namespace/cluster is best, since only submissions with one key keep their order. The results have the same key, and the same submission id unless the record has an id of its own"
+            description: "Use namespace/cluster, because only submissions with the same key are processed in order. The results have the same key. They also have the same submission id, unless the record has an id of its own"
           bindingVersion: 0.5.0
       payload:
         type: string
@@ -6515,7 +6515,7 @@ components:
       properties:
         ce_id:
           type: string
-          description: Equal ids are the same event sent again.
+          description: "Records with the same id are the same event, sent again."
         ce_source:
           type: string
           description: "The service, for example /capi/machine-svc."
@@ -6556,10 +6556,10 @@ components:
           description: "Revision of the sending service, decimal. It also orders tombstones."
         capi-store:
           type: string
-          description: ID of the sending service's database tables; absent before release 0.8. Revisions start over with a new one.
+          description: ID of the sending service's database tables; absent before release 0.8. Revisions start over when this ID changes.
     Submission:
       type: object
-      description: Headers of a manifest that is sent as text. The gateway rejects a misspelled one. Any other header that begins with capi- gets a warning.
+      description: Headers of a manifest that is sent as text. The gateway rejects a submission with a misspelled header. Any other header that begins with capi- causes a warning.
       properties:
         capi-action:
           type: string
@@ -6569,7 +6569,7 @@ components:
           description: true checks the objects without storing them; the default is false.
         capi-id:
           type: string
-          description: "A repeat with the same id, key and content changes nothing for 15 days."
+          description: "A repeated submission with the same id, key and content is ignored for 15 days."
         capi-namespace:
           type: string
-          description: Namespace for objects without one; default if absent.
+          description: "Namespace for objects that do not specify one. Without this header, the namespace default is used."

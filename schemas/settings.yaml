@@ -1,7 +1,7 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 Kafka:
   capi.kafka.bootstrap-servers: Comma-separated `HOST:PORT` addresses of the brokers.
-  capi.kafka.prefix: Text before every topic, consumer group and transactional ID, such as `staging.`. Management planes with different prefixes can share one Kafka. A change is a [move to another Kafka](../guide/kafka-recovery.md#move-to-another-kafka).
+  capi.kafka.prefix: Prefix for the name of every topic, consumer group and transactional ID, such as `staging.`. Management planes with different prefixes can share one Kafka cluster. To change the prefix, follow the steps for a [move to another Kafka](../guide/kafka-recovery.md#move-to-another-kafka).
   capi.kafka.security-protocol:
     default: derived from the other settings
     meaning: '`PLAINTEXT`, `SSL`, `SASL_SSL` or `SASL_PLAINTEXT`. Set `SSL` to use TLS with the JDK''s trust store and without a client certificate.'

@@ -3,12 +3,12 @@ All services:
   capi.http.host: Address to listen on.
   capi.http.port: Port to listen on.
   capi.http.advertised-host:
-    default: '`capi.http.host`; where that is `0.0.0.0`, the machine''s address'
+    default: '`capi.http.host`, or the machine''s address if that setting is `0.0.0.0`'
     meaning: Address at which [other replicas of the service](operations.md#several-processes-of-a-service) reach this one. On Kubernetes, use the Pod's IP address.
-  capi.installation.server-address: The server's address in `capi server list`. The service exits if that server is removed. An installation with several servers sets it.
+  capi.installation.server-address: Address of the server that runs this service, as shown by `capi server list`. The service exits if that server is removed. It is set automatically in an installation with several servers.
   capi.http.shutdown-delay: How long a process keeps serving after SIGTERM while reporting that it is not ready. This gives a Kubernetes Service time to stop routing requests to it.
   capi.tracing.endpoint: URL of an OTLP/HTTP collector, such as `http://collector:4318`. Requires a [build with tracing](../guide/operations.md#traces).
-  capi.log.cloud-calls: With `DEBUG`, the providers [log every cloud call](../guide/cloud-calls.md#log-every-call). With `INFO` they do not, and `inherit` follows `capi.log.level`.
+  capi.log.cloud-calls: With `DEBUG`, the providers [log every cloud call](../guide/cloud-calls.md#log-every-call). With `INFO`, they do not. With `inherit`, the value of `capi.log.level` applies.
   capi.log.level: 'Log level: `DEBUG`, `INFO`, `WARN` or `ERROR`.'
 Kafka:
   capi.kafka.partitions: Number of partitions of the topics that a service creates. Do not change it later, because that breaks the ordering of a cluster's records.
@@ -32,4 +32,4 @@ Services with a store:
   capi.journal.bytes-in-memory: Approximate memory limit for cached journal entries. The default is enough for about 600 typical entries. Older entries are read from the database.
 Gateway:
   capi.services.bridge.url: URL of bridge-svc. If it is set, cluster-svc accepts Clusters and ClusterClasses that use [foreign kinds](../guide/topology.md#foreign-kinds).
-  capi.host.left-versions: Comma-separated API groups or `GROUP/VERSION`s that the host cluster serves for [foreign providers](../guide/kubernetes.md#foreign-providers). Set it on all services.
+  capi.host.left-versions: Comma-separated API groups or `GROUP/VERSION`s that the host cluster serves instead of the gateway, for [foreign providers](../guide/kubernetes.md#foreign-providers). Set it on all services.

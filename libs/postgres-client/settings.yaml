@@ -1,6 +1,6 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 PostgreSQL:
-  capi.postgres.url: Database URL. It accepts `?sslmode=`, `sslrootcert`, `sslcert` and `sslkey`, but the `tls` settings override them. Other parameters, such as `statement_timeout=10s`, are set for each session.
+  capi.postgres.url: Database URL. It accepts `?sslmode=`, `sslrootcert`, `sslcert` and `sslkey`, but the `capi.postgres.tls.*` settings override them. Other parameters, such as `statement_timeout=10s`, are set for each session.
   capi.postgres.username:
     default: '`postgres`'
     meaning: Database user.
@@ -9,7 +9,7 @@ PostgreSQL:
     default: '`postgres`'
     meaning: Database password, as an alternative to a file. Set it through the environment variable `CAPI_POSTGRES_PASSWORD`.
   capi.postgres.tls.mode:
-    default: '`verify-full` with a CA, otherwise `prefer`'
+    default: '`verify-full` if a CA is set, otherwise `prefer`'
     meaning: '`disable`, `prefer`, `require`, `verify-ca` or `verify-full`, as [PostgreSQL](https://www.postgresql.org/docs/current/libpq-ssl.html) defines them.'
   capi.postgres.tls.ca:
     default: the JDK's trust store

@@ -1,7 +1,7 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 Providers:
   capi.aws.endpoint:
-    default: AWS' own
+    default: the standard AWS endpoints
     meaning: Endpoint override for all AWS services, such as the simulator's URL.
   capi.aws.ec2.endpoint:
     default: '`capi.aws.endpoint`'

@@ -7,4 +7,4 @@ Providers:
     default: none, required
     meaning: API key of a MAAS user that is dedicated to the provider, as `consumer:token:secret`.
   capi.maas.call-timeout: Timeout for each API call. After a timeout, the provider checks whether the call took effect.
-  capi.maas.mark-failed-broken: Whether a machine whose [deployment failed](../guide/maas.md#machines) is marked as broken; `false` releases it.
+  capi.maas.mark-failed-broken: Whether a machine whose [deployment failed](../guide/maas.md#machines) is marked as broken in MAAS. If `false`, the machine is released instead.

@@ -16,7 +16,7 @@ Machine/m:
 ---
 {cause: None, says: "Waiting for nothing", next: "", objects: {}}
 ---
-{cause: Paused, says: "No service changes", next: "kubectl patch cluster demo -n team --type=merge -p '{\"spec\":{\"paused\":false}}'", objects: {
+{cause: Paused, says: "does not change or repair", next: "kubectl patch cluster demo -n team --type=merge -p '{\"spec\":{\"paused\":false}}'", objects: {
   Cluster/demo: {spec: {paused: true}, status: {conditions: [{type: Paused, status: "True", reason: Paused}]}}}}
 ---
 {cause: Deleting, says: "2 workers are left", next: "clusterctl describe cluster demo -n team", objects: {
@@ -30,7 +30,7 @@ Machine/m:
   Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: RemoteConnectionProbe, status: "False"}]}},
   EtcdRestore/r: {spec: {snapshotName: s1}, status: {phase: Booting, conditions: [{type: Stalled, status: "True", reason: WrongKey, message: "the key is wrong"}]}}}}
 ---
-{cause: ControlPlaneLost, destroys: "no instance is left, and the API server is silent", says: "and etcd with them", next: "clusterctl snapshot restore demo -n team", objects: {
+{cause: ControlPlaneLost, destroys: "no instance is left, and the API server is silent", says: "and the etcd data is lost with them", next: "clusterctl snapshot restore demo -n team", objects: {
   Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: RemoteConnectionProbe, status: "False"}]}},
   KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them."}]}},
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
@@ -40,9 +40,9 @@ Machine/m:
   Cluster/demo: {status: {conditions: [{type: ControlPlaneInitialized, status: "True", lastTransitionTime: "2026-01-01T10:00:00Z"}, {type: RemoteConnectionProbe, status: "False", reason: ProbeFailed, message: "connection refused", lastTransitionTime: "2026-01-01T11:00:00Z"}]}},
   Machine/m: {status: {conditions: [{type: FaultFree, status: "False", reason: NodeReadyUnknown, message: "an echo"}]}}}}
 ---
-{cause: CertificatesExpired, says: "Machine m, as last read, expired", next: "clusterctl get certificates -n team", objects: {
+{cause: CertificatesExpired, says: "Machine m expired", next: "clusterctl get certificates -n team", objects: {
   Cluster/demo: {status: {conditions: [{type: ControlPlaneInitialized, status: "True", lastTransitionTime: "2026-01-01T10:00:00Z"}, {type: RemoteConnectionProbe, status: "False", reason: ProbeFailed, message: "an echo", lastTransitionTime: "2026-01-01T11:00:00Z"}]}},
-  KubeadmControlPlane/cp: {status: {conditions: [{type: CertificatesCurrent, status: "False", reason: CertificatesExpired, message: "The certificates of Machine m, as last read, expired at 2026-01-01T10:30:00Z"}]}}}}
+  KubeadmControlPlane/cp: {status: {conditions: [{type: CertificatesCurrent, status: "False", reason: CertificatesExpired, message: "The certificates of Machine m expired at 2026-01-01T10:30:00Z, according to the last check"}]}}}}
 ---
 {cause: CertificatesExpired, says: "certificate has expired", next: "clusterctl get certificates -n team", objects: {
   Cluster/demo: {spec: {paused: true}, status: {conditions: [{type: RemoteConnectionProbe, status: "False", reason: ProbeFailed, message: "TLS failed: the server's certificate has expired"}]}}}}
@@ -309,7 +309,7 @@ Machine/m:
   KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them.", cause: {code: ControlPlaneLost, subject: etcd}}]}},
   Cluster/demo: {status: {conditions: [{type: RemoteConnectionProbe, status: "False"}, {type: Paused, status: "True", reason: ManagedElsewhere, message: "The management plane https://new.example.com took this cluster over"}]}}}}
 ---
-{cause: HeldAfterRestore, says: "holds this cluster", next: "clusterctl restore --status", objects: {
+{cause: HeldAfterRestore, says: "is on hold after a restore", next: "clusterctl restore --status", objects: {
   Cluster/demo: {status: {conditions: [{type: Paused, status: "True", reason: HeldAfterRestore}]}}}}
 ---
 {cause: DeletionPending, says: "its Cluster still needs it", next: "kubectl annotate kubeadmcontrolplane cp -n team operations.clusterapi.io/used-by-", objects: {

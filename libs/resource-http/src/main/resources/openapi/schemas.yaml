@@ -187,9 +187,9 @@ io.clusterapi:
             marks: Texts
 
   UpgradeRequest:
-    description: The keys of images are VERSION or GROUP:VERSION. With commandLine, messages name the flags of clusterctl.
+    description: The keys of images are VERSION or GROUP:VERSION. With commandLine, messages name the flags of clusterctl. With versionOnly, the changes set only the version, and nothing is checked.
     required: [cluster, to]
-    properties: {cluster: string, to: string, via: [string], images: Texts, commandLine: boolean}
+    properties: {cluster: string, to: string, via: [string], images: Texts, commandLine: boolean, versionOnly: boolean}
   UpgradeAnswer:
     description: A rejection, or the plan of an upgrade with the writes that can be sent at once. Nothing is stored.
     properties:

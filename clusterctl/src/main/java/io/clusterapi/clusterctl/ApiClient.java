@@ -205,7 +205,8 @@ public final class ApiClient {
     String name = metadata.path("name").asText("");
     if (name.isEmpty()) {
       throw new Failure(
-          "A " + kind + " has no metadata.name.", "Give it a name and run the command again.");
+          "A " + kind + " has no metadata.name.",
+          "Set the object's metadata.name and run the command again.");
     }
     String namespace = "";
     if (type.namespaced()) {
@@ -223,7 +224,9 @@ public final class ApiClient {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "could not apply " + target + ": it was deleted in the meantime.",
+                        "could not apply "
+                            + target
+                            + ": the object was deleted while this command was running.",
                         "Run the command again."));
     if (before.at("/metadata/annotations").has(UsageMarks.USED_BY)) {
       // This cancels a deletion that still waits for the object's users.
@@ -231,7 +234,7 @@ public final class ApiClient {
     } else if (before.path("metadata").hasNonNull("deletionTimestamp")) {
       throw new Failure(
           "could not apply " + target + ": it is being deleted.",
-          "Wait until it is gone, then run the command again.");
+          "Wait until the object has been deleted, then run the command again.");
     }
     PatchContext strict = patchContext(PatchType.JSON_MERGE, FIELD_MANAGER, dryRun);
     strict.setFieldValidation("Strict");
@@ -428,7 +431,9 @@ public final class ApiClient {
       String served = otherVersion.get().apiVersion();
       throw new Failure(
           "%s is served as %s, not as %s.".formatted(kind, served, apiVersion),
-          "Rewrite the object for " + served + ". Its fields may differ.");
+          "Change the object's apiVersion to "
+              + served
+              + ", and check its fields, which may differ in that version.");
     }
     return type.orElseThrow(
         () ->
@@ -476,7 +481,7 @@ public final class ApiClient {
         // Without a name, a request would address all objects of the kind.
         throw new Failure(
             "A " + type.kind() + " has no metadata.name.",
-            "Give it a name and run the command again.");
+            "Set the object's metadata.name and run the command again.");
       }
       // With an object in hand, fabric8 patches without reading first. It encodes no names.
       GenericKubernetesResource named = new GenericKubernetesResource();

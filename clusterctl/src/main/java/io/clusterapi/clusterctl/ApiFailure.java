@@ -68,19 +68,26 @@ public final class ApiFailure extends Failure {
       // Other refusals, such as that of a protected Cluster, name their own remedy.
       case 403 ->
           message.isEmpty() || message.contains("User \"")
-              ? "This user lacks permission: use a kubeconfig with more permissions."
+              ? "The kubeconfig's user does not have permission for this request: use a kubeconfig with"
+                  + " more permissions."
               : "";
       case 404 -> "";
       case 409 ->
           "AlreadyExists".equals(reason)
               ? ""
-              : "Someone else changed it at the same time: run the command again.";
-      case 413 -> "Split the manifest and send the parts one after the other.";
+              : "Someone else changed the object at the same time: run the command again.";
+      case 413 ->
+          "The request is too large: split the manifest into smaller files, and send them one at a time.";
       case 400, 415, 422 -> "Correct the manifest and run the command again.";
-      case 504 -> "A change may have been made: check the object before you repeat the command.";
+      case 504 ->
+          "The request timed out, but the change may still have been applied: check the object"
+              + " before you repeat the command.";
       case 429, 502, 503 ->
           "The management API is busy or still starting: try again in a few seconds.";
-      default -> code >= 500 ? "Check the log of the service that owns the kind." : "";
+      default ->
+          code >= 500
+              ? "Check the log of the management plane service that handles this kind of object."
+              : "";
     };
   }
 }

@@ -122,7 +122,7 @@ final class ClientFactory extends JdkHttpClientFactory {
       parameters.setServerNames(List.of(new SNIHostName(name)));
     } catch (IllegalArgumentException e) {
       throw new Failure(
-          "tls-server-name of the kubeconfig is \"" + name + "\", which is not a valid host name.",
+          "tls-server-name in the kubeconfig is \"" + name + "\", which is not a valid host name.",
           "Correct the file.");
     }
     return parameters;

@@ -139,8 +139,8 @@ final class Connection {
         .filter(tls -> String.valueOf(tls.getMessage()).startsWith("Remote host "))
         .isPresent()) {
       return unreachable(
-          "it closed the connection during the TLS handshake, like a load balancer with no"
-              + " healthy backend");
+          "the server closed the connection during the TLS handshake, which happens when a load"
+              + " balancer has no healthy backend");
     }
     if (refusal.isPresent()) {
       return new Failure(

@@ -48,7 +48,7 @@ final class CredentialPlugin {
       if (printed.token().isEmpty() && !printed.hasCertificate()) {
         throw failure(
             "printed neither status.token nor status.clientCertificateData with status.clientKeyData",
-            "Run it yourself to see what it prints.");
+            "Run the credential plugin yourself to see what it prints.");
       }
       renewAt = expiry(status.path("expirationTimestamp").asText("")).minus(RENEW_BEFORE);
       credential = printed;
@@ -104,7 +104,8 @@ final class CredentialPlugin {
     } catch (IOException e) {
       throw failure(
           "cannot be started",
-          exec.path("installHint").asText("Install it, or correct exec.command."));
+          exec.path("installHint")
+              .asText("Install the credential plugin, or correct exec.command in the kubeconfig."));
     }
   }
 
@@ -123,7 +124,7 @@ final class CredentialPlugin {
 
   private Failure failure(String what, String next) {
     return new Failure(
-        "The credential plugin \"%s\" of %s %s."
+        "The credential plugin \"%s\" in the kubeconfig %s %s."
             .formatted(exec.path("command").asText(), kubeconfig, what),
         next);
   }

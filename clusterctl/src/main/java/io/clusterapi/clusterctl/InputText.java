@@ -33,7 +33,7 @@ public final class InputText {
       if (file.contains("://")) {
         throw new Failure(
             "Cannot read %s: it is a URL, not a file.".formatted(file),
-            "Download it and specify the file with %s, or pipe it in with %s -."
+            "Download the file and specify its path with %s, or pipe its content in with %s -."
                 .formatted(option, option));
       }
       throw new Failure(

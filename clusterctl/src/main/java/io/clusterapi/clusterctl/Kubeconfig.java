@@ -99,7 +99,7 @@ public record Kubeconfig(
         return files;
       }
       throw new Failure(
-          "KUBECONFIG names " + named + " but there is no such file.",
+          "KUBECONFIG is set to " + named + ", but there is no such file.",
           "Correct or unset KUBECONFIG, or specify a file with --kubeconfig.");
     }
     Path own = Path.of(environment.getOrDefault("HOME", "."), ".kube", "config");
@@ -146,7 +146,7 @@ public record Kubeconfig(
     if (wanted.isEmpty()) {
       throw new Failure(
           "The kubeconfig " + names(all) + " has no current-context.",
-          "Specify one of its contexts with --kubeconfig-context.");
+          "Specify a context with --kubeconfig-context.");
     }
     Part entry = named(all, "contexts", "context", wanted);
     String clusterName = entry.value().path("cluster").asText("");
@@ -160,19 +160,19 @@ public record Kubeconfig(
       throw new Failure(
           "The user "
               + userName
-              + " of "
+              + " in the kubeconfig "
               + user.file()
               + " has an auth-provider, which is not supported.",
-          "Use a kubeconfig with a client certificate, a token or exec.");
+          "Use a kubeconfig with a client certificate, a token or an exec plugin.");
     }
     String server = cluster.value().path("server").asText("");
     if (url(server).isEmpty()) {
       throw new Failure(
           "The cluster "
               + clusterName
-              + " of "
+              + " in the kubeconfig "
               + cluster.file()
-              + " has the server \""
+              + " has the invalid server \""
               + server
               + "\"; a URL such as https://127.0.0.1:16443 is needed.",
           "Correct the file or specify another one with --kubeconfig.");
@@ -209,9 +209,10 @@ public record Kubeconfig(
             .orElseThrow(
                 () ->
                     new Failure(
-                        "The proxy-url of %s is not of the form http://HOST:PORT."
+                        "The proxy-url in the kubeconfig %s is not of the form http://HOST:PORT."
                             .formatted(cluster.file()),
-                        "Use an HTTP proxy that needs no authentication, or a tunnel.")));
+                        "Set proxy-url to an HTTP proxy that needs no authentication, or connect through a"
+                            + " tunnel instead of a proxy.")));
   }
 
   private static Optional<URI> url(String text) {
@@ -259,13 +260,17 @@ public record Kubeconfig(
         List.of("tokenFile", "client-key", "client-certificate", "certificate-authority")) {
       if (content.findValue(field) != null) {
         throw new Failure(
-            "The kubeconfig in the Secret " + name + " names a file in " + field + ".",
-            "Put the file's content into the kubeconfig.");
+            "The kubeconfig in the Secret "
+                + name
+                + " refers to a file in "
+                + field
+                + ", which is not allowed.",
+            "Embed the content of the referenced file in the kubeconfig.");
       }
     }
     if (content.findValue("exec") != null) {
       throw new Failure(
-          "The kubeconfig in the Secret " + name + " names a program in exec.",
+          "The kubeconfig in the Secret " + name + " uses an exec plugin, which is not allowed.",
           "Put a token or a client certificate into the kubeconfig.");
     }
     return merge(List.of(new Part(content, name)), Optional.empty());
@@ -321,7 +326,13 @@ public record Kubeconfig(
       }
     }
     throw new Failure(
-        "The kubeconfig " + names(all) + " has no entry \"" + name + "\" in its " + list + ".",
+        "The kubeconfig "
+            + names(all)
+            + " has no entry named \""
+            + name
+            + "\" in its list of "
+            + list
+            + ".",
         "Correct the file, or specify another context with --kubeconfig-context.");
   }
 
@@ -353,8 +364,8 @@ public record Kubeconfig(
         return Optional.of(new String(decoded, StandardCharsets.UTF_8));
       } catch (IllegalArgumentException e) {
         throw new Failure(
-            field + "-data of the kubeconfig " + part.file() + " is not base64.",
-            "Correct the file or create a new one.");
+            field + "-data in the kubeconfig " + part.file() + " is not valid base64.",
+            "Correct the kubeconfig or create a new one.");
       }
     }
     return node.hasNonNull(field)

@@ -421,17 +421,17 @@ class ApiClientTest {
     refused("a: b", "The kubeconfig %s has no current-context.");
     refused(
         "{current-context: x, contexts: []}",
-        "The kubeconfig %s has no entry \"x\" in its contexts.");
+        "The kubeconfig %s has no entry named \"x\" in its list of contexts.");
     refused(
         "{current-context: x, contexts: [{name: x, context: {cluster: c}}], clusters: [{name: c,"
             + " cluster: {server: foo}}]}",
-        "The cluster c of %s has the server \"foo\"; a URL such as https://127.0.0.1:16443 is"
+        "The cluster c in the kubeconfig %s has the invalid server \"foo\"; a URL such as https://127.0.0.1:16443 is"
             + " needed.");
     refused(
         "{current-context: x, contexts: [{name: x, context: {cluster: c, user: u}}], clusters:"
             + " [{name: c, cluster: {server: 'https://a'}}], users: [{name: u, user:"
             + " {auth-provider: {name: gcp}}}]}",
-        "The user u of %s has an auth-provider, which is not supported.");
+        "The user u in the kubeconfig %s has an auth-provider, which is not supported.");
   }
 
   @Test

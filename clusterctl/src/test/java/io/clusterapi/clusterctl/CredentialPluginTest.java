@@ -74,7 +74,7 @@ class CredentialPluginTest {
     secret.putObject("data").put("value", Files.readAllBytes(folder.resolve("config")));
 
     assertThatThrownBy(() -> Kubeconfig.ofSecret(secret))
-        .hasMessageContaining("names a program in exec");
+        .hasMessageContaining("uses an exec plugin");
   }
 
   private CredentialPlugin plugin(String script) throws IOException {

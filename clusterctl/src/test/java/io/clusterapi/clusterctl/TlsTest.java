@@ -140,7 +140,7 @@ class TlsTest {
 
       assertThatThrownBy(() -> client(TRUST, USER).serverVersion())
           .hasMessageContaining(
-              "cannot be reached: it closed the connection during the TLS handshake");
+              "cannot be reached: the server closed the connection during the TLS handshake");
     }
   }
 
@@ -175,7 +175,7 @@ class TlsTest {
     secret.putObject("data").put("value", base64("users: [{name: u, user: {tokenFile: token}}]"));
 
     assertThatThrownBy(() -> Kubeconfig.ofSecret(secret))
-        .hasMessageContaining("names a file in tokenFile");
+        .hasMessageContaining("refers to a file in tokenFile");
   }
 
   @Test

@@ -158,7 +158,7 @@ docker | | v1.33.3 | v1.33.3-missing | image | spec.template.spec.backend.docker
         .contains(ofAddons);
     assertThat(check(file, 0))
         .containsPattern(
-            "permissions that the add-ons need|CSI driver has the privileges|Azure accepts");
+            "permissions that the add-ons need|CSI driver has the required privileges|Azure accepts");
   }
 
   @Test

@@ -71,7 +71,7 @@ class DeletionPreviewTest {
     clouds.end();
     clouds.rule("ec2:DescribeVolumes", "delay").put("millis", 15_000);
     clouds.begin();
-    assertThat(preview()).contains("aws/vpc " + vpc, "not listed completely within 8 s");
+    assertThat(preview()).contains("aws/vpc " + vpc, "could not all be listed within 8 s");
     clouds.end();
 
     cluster.delete();

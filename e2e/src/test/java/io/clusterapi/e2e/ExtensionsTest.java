@@ -167,7 +167,7 @@ class ExtensionsTest {
           cluster, "the extension on-beforeclustercreate.troubled failed: no answer within 2 s");
       extension.on(
           "BeforeClusterCreate", (request, answer) -> answer.put("message", "x".repeat(4 << 20)));
-      awaitMessage(cluster, "the answer has more than 3145728 bytes");
+      awaitMessage(cluster, "the response is larger than 3145728 bytes");
       stack
           .api()
           .patch(
@@ -194,7 +194,7 @@ class ExtensionsTest {
               "troubled",
               ClassCluster.yaml(
                   "metadata: {annotations: {runtime.cluster.x-k8s.io/inject-ca-from-secret: troubled/ca}}"));
-      awaitMessage(cluster, "the answer has more than");
+      awaitMessage(cluster, "the response is larger than");
       // The server may need real time to drop a large answer, and the next hook has only a second.
       AtomicBoolean servesAgain = new AtomicBoolean();
       extension.on(

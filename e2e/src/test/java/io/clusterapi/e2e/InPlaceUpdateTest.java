@@ -82,7 +82,8 @@ definitions:
       TestUpdater.register(stack.api(), "rival", rival, cluster.namespace());
 
       setVariable(topology, "greeting", SECRET);
-      awaitBothOwners(topology, "expected one handler, found on-canupdatemachine");
+      awaitBothOwners(
+          topology, "expected exactly one in-place update handler, found on-canupdatemachine");
       unregister("rival");
       awaitTwoMachines(cluster, "it returned Failure: cannot write");
       extension.on(

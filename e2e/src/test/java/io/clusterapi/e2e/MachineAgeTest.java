@@ -65,17 +65,20 @@ class MachineAgeTest extends HeldClustersCase {
         "a wait for the approval",
         () -> clusterctl("rollout status").contains("rollout approve fleet rest"));
     assertThat(clusterctl("rollout status"))
-        .containsPattern("held/shop +rest +Held +\\w+ +3 +replaces Machines for their age");
+        .containsPattern("held/shop +rest +Held +\\w+ +3 +replaces Machines because of their age");
     assertThat(clusterctl("describe cluster shop").replaceAll("\\s+", " "))
         .contains(
-            "The replacement of 3 machines for their age (maxMachineAge) is held until somebody approves it");
+            "The replacement of 3 machines because of their age (maxMachineAge) is held until somebody approves it");
     assertThat(names(shop)).isEqualTo(second);
 
     clusterctl("rollout approve fleet rest");
     await(
         shop,
         "a wait for the next day",
-        () -> clusterctl("rollout status").contains("half of the Clusters have begun"));
+        () ->
+            clusterctl("rollout status")
+                .replaceAll("\\s+", " ")
+                .contains("at most half of the RolloutPolicy's Clusters can begin"));
     pass(1);
     awaitReplacement(shop, second, 3);
     List<String> fresh = both.stream().flatMap(cluster -> names(cluster).stream()).toList();
@@ -105,10 +108,10 @@ class MachineAgeTest extends HeldClustersCase {
     List<String> workers = plain.workerMachines().stream().map(HeldClustersCase::name).toList();
     List<String> held = names(shop);
 
-    jump(16);
+    pass(16);
     await(plain, "a renewal", () -> runs(plain, 3, OLD) && !names(plain).contains(expiring));
     String renewed = name(plain.controlPlaneMachines().get(0));
-    await(plain, "a hold", () -> isHeld(plain, "replaces 2 Machines for their age"));
+    await(plain, "a hold", () -> isHeld(plain, "replaces 2 Machines because of their age"));
     assertThat(names(plain)).containsAll(workers);
 
     clusterctl("rollout resume policy/fleet");
@@ -120,7 +123,10 @@ class MachineAgeTest extends HeldClustersCase {
     await(
         shop,
         "a wait for the approval",
-        () -> clusterctl("rollout status").contains("for their age or image"));
+        () ->
+            clusterctl("rollout status")
+                .replaceAll("\\s+", " ")
+                .contains("because of their age or image"));
     clusterctl("rollout approve fleet rest");
     pass(1);
     awaitReplacement(shop, held, 3);
@@ -142,19 +148,7 @@ class MachineAgeTest extends HeldClustersCase {
     return state(cluster) != null && MachineRefresh.IDLE.equals(state(cluster).refresh());
   }
 
-  /**
-   * Like an outage, a jump lets the pools' join tokens expire, and an instance that starts before
-   * their renewal never joins. The pause covers that moment.
-   */
-  private void pass(int days) {
-    clusterctl("rollout pause policy/fleet");
-    LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());
-    jump(days);
-    clusterctl("rollout resume policy/fleet");
-    LockSupport.parkNanos(Duration.ofSeconds(30).toNanos());
-  }
-
-  private static void jump(int days) {
+  private static void pass(int days) {
     Simulation.current().scheduler().jump(Duration.ofDays(days));
     LockSupport.parkNanos(Duration.ofSeconds(30).toNanos());
   }

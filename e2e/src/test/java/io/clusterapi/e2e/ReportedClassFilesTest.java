@@ -69,7 +69,8 @@ class ReportedClassFilesTest {
     switch (name) {
       case "azure-shared-resource-group.yaml" -> checkSharedGroup(file);
       case "class-cel-range.yaml" ->
-          checkRefusal(file, "variables[count].value", "costs too much", "the limit is 2 MiB");
+          checkRefusal(
+              file, "variables[count].value", "is too expensive to evaluate", "the limit is 2 MiB");
       case "class-cel-unique-100.yaml" -> build(file, "hosts", 0);
       case "class-optional-variable-unset.yaml" -> {
         ClassCluster login = build(file, "login", 0);

@@ -82,7 +82,7 @@ class ReportedProviderFilesTest {
         awaitWorkers(2);
       }
       case "eks-access-entry-standard.yaml" ->
-          awaitCondition(CONTROL_PLANE, PLANE, "need an entry of the type ec2_linux");
+          awaitCondition(CONTROL_PLANE, PLANE, "need an access entry of type ec2_linux");
       case "eks-config-reference.yaml" -> awaitCondition(CORE, "Machine", "NodeadmConfig");
       case "eks-older-form.yaml" -> awaitWorkers(1);
       case "eks-own-endpoint.yaml" -> {
@@ -110,7 +110,8 @@ class ReportedProviderFilesTest {
       case "pool-zones-ignored.yaml" -> {
         awaitWorkers(1);
         patch(CORE, "MachinePool", "group", "{failureDomains: [eu-central-1b]}");
-        awaitCondition(AWS, "AWSManagedMachinePool", "keeps a node group in its original zones");
+        awaitCondition(
+            AWS, "AWSManagedMachinePool", "cannot move a node group out of its original zones");
       }
       case "tags-removed-stay.yaml" -> checkTags();
       case "vsphere-endpoint-filled-later.yaml" ->

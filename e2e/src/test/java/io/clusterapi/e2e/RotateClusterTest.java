@@ -95,7 +95,8 @@ class RotateClusterTest {
         .contains("trusts both", "clusterctl rotate cluster rotated -n rotated --to switch");
     String personal = credential(home);
     assertThat(credential(home)).as("from the cache").isEqualTo(personal);
-    assertThat(rotate(1, "--targets EtcdCA")).contains("targets cannot change");
+    assertThat(rotate(1, "--targets EtcdCA"))
+        .contains("cannot change which credentials it rotates");
     assertThat(ask(leaked)).isEqualTo(200);
     String oldKeyWithBothAuthorities = cluster.kubeconfig();
     assertThat(replaceAll(steps.subList(3, 6)))
@@ -131,7 +132,7 @@ class RotateClusterTest {
     long second = Instant.now().getEpochSecond();
     cluster.await("the next second", () -> Instant.now().getEpochSecond() > second);
     assertThat(snapshot(0, "restore rotated --yes --allow-retired-keys"))
-        .contains("Restored", "lacks the Nodes of these Machines");
+        .contains("Restored", "does not contain the Nodes of these Machines");
     assertThat(ask(cluster.kubeconfig())).isEqualTo(200);
 
     cluster.deleteAndAwaitGone(cluster.builtIn(1, 1));

@@ -103,7 +103,7 @@ class SharedAzureIdentityTest {
         () -> stack.api().list(AZURE, "AzureClusterIdentity", "lender").items().isEmpty());
 
     allow("{list: null}");
-    awaitSaid("AzureCluster", "needs the password");
+    awaitSaid("AzureCluster", "must contain the password");
     assertThat(cluster.secret("guest-azure-json", "azure.json")).isEmpty();
     Commands.clusterctl(stack.local().kubeconfig(), 0, check);
 
@@ -121,7 +121,7 @@ class SharedAzureIdentityTest {
                 stack.local().kubeconfig(),
                 0,
                 "delete cluster %s -n guest --dry-run".formatted(cluster.name())))
-        .contains("The cloud could not be listed", "does not allow the namespace guest");
+        .contains("The cloud resources could not be listed", "does not allow the namespace guest");
     cluster.delete();
     awaitSaid("AzureMachine", "does not allow the namespace guest");
     assertThat(resources()).isNotEmpty().containsAll(made);

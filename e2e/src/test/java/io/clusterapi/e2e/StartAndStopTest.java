@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StartAndStopTest {
   private static final Component SERVICE = Component.MACHINE;
   private static final String MACHINES = "/apis/cluster.x-k8s.io/v1beta2/machines";
-  private static final String WAITS = "This service waits until it is available";
+  private static final String WAITS = "This service waits until that server is available";
 
   @TempDir Path folder;
   private final HttpClient http =

@@ -124,12 +124,13 @@ class SupportBundleTest {
         .contains("feature level")
         .containsPattern("403, UnauthorizedOperation, request-id " + ID + ".*RunInstances")
         .contains(
-            "MachineDeployment shop-gpu names AWSMachineTemplate absent, which does not exist")
+            "MachineDeployment shop-gpu refers to AWSMachineTemplate absent, which does not exist")
         .containsPattern("Machine shop-md-0-\\S+ DrainingNode.*guarded.*disruption budget")
         .containsPattern("(?s)Held:.*new-year")
         .containsPattern("SnapshotStore main: .*403 AccessDenied")
         .containsPattern("AccessDenied, .*x-amz-request-id " + ID)
-        .doesNotContain("does not answer", "not healthy", "Not gathered", "finance");
+        .doesNotContain(
+            "does not respond", "does not answer", "not healthy", "Not gathered", "finance");
     assertThat(bundle.summary().lines()).hasSizeLessThan(50);
     assertThat(bundle.text("operations.yaml")).contains("reason: Unauthorized");
     assertThat(bundle.text("clusters/retail/shop/history.txt")).contains("v1.36.1");
@@ -213,16 +214,16 @@ class SupportBundleTest {
     awaitText(TestCluster.CONTROL_PLANE, "KubeadmControlPlane", "\"reason\":\"Paused\"");
     assertThat(gather("shop -n retail").summary())
         .contains(
-            "machine-svc does not answer.", "The objects of machine-svc", "UnauthorizedOperation")
+            "machine-svc does not respond.", "The objects of machine-svc", "UnauthorizedOperation")
         .containsPattern("machine-svc lags behind Kafka by \\d+ record")
         .doesNotContain("which does not exist");
     stack.plane().log().setUp(false);
     stack.local().kill(Component.CLUSTER);
     GatheredBundle bundle = gather("shop -n retail");
-    assertThat(bundle.summary()).contains("Kafka did not answer", "cluster-svc does not answer.");
+    assertThat(bundle.summary()).contains("Kafka did not answer", "cluster-svc does not respond.");
     assertThat(bundle.text("clusters/retail/shop/objects.yaml")).contains("kind: AWSMachine\n");
     stack.local().kill(Component.GATEWAY);
-    assertThat(gather("").summary()).contains("The gateway does not answer");
+    assertThat(gather("").summary()).contains("The gateway does not respond");
   }
 
   private GatheredBundle gather(String arguments) throws IOException {

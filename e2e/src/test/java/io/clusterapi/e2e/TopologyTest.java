@@ -358,7 +358,7 @@ class TopologyTest {
     soon(
         () ->
             assertThat(cluster.cluster().orElseThrow().at("/status/conditions").toString())
-                .contains("allowed-namespaces does not list default"));
+                .contains("allowed-namespaces does not list namespace default"));
     elsewhere
         .objects()
         .get(0)

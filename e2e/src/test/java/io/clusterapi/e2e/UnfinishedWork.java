@@ -143,7 +143,7 @@ final class UnfinishedWork {
                 + Settings.patience().toSeconds());
 
     assertThat(ApiClient.of(kubeconfig).get("v1", "ConfigMap", NAMESPACE, "precious")).isPresent();
-    assertThat(report).contains("lacks the Nodes", younger);
+    assertThat(report).contains("does not contain the Nodes", younger);
     api.delete(CORE, "Machine", NAMESPACE, younger);
   }
 

@@ -70,7 +70,7 @@ class UpstreamMoveTest {
     assertThat(clusterctl(0, "--from-upstream " + folder))
         .contains(
             "AWSCluster roaming/up-aws: vpc vpc-",
-            "The management plane would not create, replace or delete anything.");
+            "The check found nothing that the management plane would create, replace or delete after the move.");
     awaitRest();
 
     assertThat(machines()).isEqualTo(machines);

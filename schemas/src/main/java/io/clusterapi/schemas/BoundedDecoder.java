@@ -41,7 +41,8 @@ final class BoundedDecoder extends Decoder {
   private long withinRest(long wanted) throws IOException {
     int rest = input.inputStream().available();
     if (wanted > rest) {
-      throw new EOFException("wants " + wanted + ", but only " + rest + " bytes are left");
+      throw new EOFException(
+          "the record declares a length of " + wanted + ", but only " + rest + " bytes are left");
     }
     return wanted;
   }

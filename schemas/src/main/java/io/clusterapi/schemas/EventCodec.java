@@ -93,13 +93,15 @@ public final class EventCodec {
    */
   public Schema findWriter(byte[] bytes) {
     if (bytes == null || !looksEncoded(bytes)) {
-      throw new UnreadableEvent("not Avro single-object encoding (wanted C3 01 and a fingerprint)");
+      throw new UnreadableEvent(
+          "not Avro single-object encoding (expected the bytes C3 01 and a schema fingerprint)");
     }
     long fingerprint = KnownSchemas.fingerprint(bytes);
     Schema writer = store.findByFingerprint(fingerprint);
     if (writer == null) {
       throw new UnreadableEvent(
-          "unknown schema fingerprint %016x; its writer has not published it on %s"
+          ("unknown schema fingerprint %016x; the record's producer has not published that schema"
+                  + " on the topic %s")
               .formatted(fingerprint, Topics.SCHEMAS));
     }
     return writer;
@@ -126,7 +128,7 @@ public final class EventCodec {
       // Avro reports broken bodies by many exceptions: AvroTypeException, ArithmeticException,
       // UnsupportedOperationException, ....
       throw new UnreadableEvent(
-          "broken body of " + writer.getName() + ": " + String.valueOf(e.getMessage()));
+          "cannot decode the body of " + writer.getName() + ": " + String.valueOf(e.getMessage()));
     }
   }
 

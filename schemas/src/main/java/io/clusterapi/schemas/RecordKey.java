@@ -28,7 +28,7 @@ public record RecordKey(String namespace, String cluster, String kind, String na
     String[] parts = text.split("/", -1);
     if (parts.length != 4) {
       throw new IllegalArgumentException(
-          "a record key is namespace/cluster/kind/name, found \"" + text + "\"");
+          "a record key must have the form namespace/cluster/kind/name, found \"" + text + "\"");
     }
     return new RecordKey(parts[0], parts[1], parts[2], parts[3]);
   }

@@ -184,7 +184,9 @@ public final class TopicCreation {
 
   private static WrongSetting explainRejection(NewTopic topic, Throwable cause) {
     return new WrongSetting(
-        "Kafka rejects the settings of the topic %s (%d partitions, %s): %s. Change capi.kafka.partitions, capi.kafka.replication or the broker's policy, or create the topics yourself with settings that it accepts. To list them: capi topics"
+        ("Kafka rejects the settings of the topic %s (%d partitions, %s): %s."
+                + " Change capi.kafka.partitions, capi.kafka.replication or the broker's policy, or create"
+                + " the topics yourself with settings that the broker accepts. To list the topics: capi topics")
             .formatted(
                 topic.name(),
                 topic.numPartitions(),
@@ -213,10 +215,13 @@ public final class TopicCreation {
               .formatted(abbreviate(hidden)));
     }
     if (absent.isEmpty()) {
-      throw new TimeoutException("the topics or their ACLs have just changed");
+      throw new TimeoutException(
+          "the Kafka topics or their ACLs changed while they were being checked");
     }
     return new WrongSetting(
-        "Kafka does not let this service create topics, and these are missing: %s. Grant its user Create, or create the topics with the settings that this command lists: capi topics"
+        ("Kafka does not let this service create topics, and these are missing: %s."
+                + " Grant the Create permission to the service's Kafka user, or create the topics with the"
+                + " settings that this command lists: capi topics")
             .formatted(abbreviate(absent)));
   }
 

@@ -95,7 +95,7 @@ public final class Topics {
       state(
           "capi.poolinstances.observed.v1",
           PoolInstancesObserved.class,
-          "The instances of pools in their clouds");
+          "Observed state of the cloud instances of MachinePools");
   public static final Topic WORKERS_OBSERVED =
       state(
           "capi.workers.observed.v1",
@@ -115,7 +115,7 @@ public final class Topics {
       state(
           "capi.controlplanemachines.observed.v1",
           ControlPlaneMachinesObserved.class,
-          "What control planes know of their Machines");
+          "State of control plane Machines, as observed by their control plane");
   public static final Topic BOOTSTRAP_DESIRED =
       state(
           "capi.bootstrap.desired.v1",
@@ -125,7 +125,7 @@ public final class Topics {
       state(
           "capi.bootstrap.observed.v1",
           BootstrapObserved.class,
-          "Whether machines have bootstrap data, without the data");
+          "Whether each machine's bootstrap data is ready; the data itself is not included");
   public static final Topic INFRACLUSTER_DESIRED =
       state(
           "capi.infracluster.desired.v1",
@@ -150,7 +150,8 @@ public final class Topics {
       state(
           "capi.resource.changed.v1",
           ResourceChanged.class,
-          "Kinds without a topic of their own: identity and digest, never contents");
+          "Objects of kinds that have no topic of their own: only their identity and digest, never"
+              + " their contents");
 
   public static final Topic MACHINE_COMMANDS =
       new Topic(
@@ -182,7 +183,7 @@ public final class Topics {
           "capi.manifests.results.v1",
           LOG,
           List.of(ManifestResult.class),
-          "Result of each submitted object, with the reason of a refusal");
+          "Result of each submitted object, with the reason if it was rejected");
   public static final Topic AUDIT =
       new Topic("capi.audit.v1", LOG, List.of(Audited.class), "Who changed what");
   public static final Topic HISTORY =
@@ -263,7 +264,7 @@ public final class Topics {
             DiscardBootstrap.class),
         "Requests to the provider "
             + provider
-            + " for hosts, and for its own kinds of bootstrap configuration");
+            + " for instances, and for its own kinds of bootstrap configuration");
   }
 
   /** The topic of that name, or null. */

@@ -80,7 +80,7 @@ class EventCodecTest {
     try {
       assertThat(codec.decode(bytes)).isInstanceOf(type);
     } catch (UnreadableEvent e) {
-      assertThat(e).hasMessageContaining("broken body of " + type.getSimpleName());
+      assertThat(e).hasMessageContaining("cannot decode the body of " + type.getSimpleName());
     }
   }
 

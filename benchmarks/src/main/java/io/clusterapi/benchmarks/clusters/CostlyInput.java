@@ -26,7 +26,7 @@ public enum CostlyInput {
           "{{ $line := `-` }}{{ range until 40 }}{{ $line = print $line $line }}{{ end }}");
     }
   },
-  LONG_RANGE("lists.range", "costs too much") {
+  LONG_RANGE("lists.range", "is too expensive to evaluate") {
     @Override
     void addTo(ObjectNode clusterClass, ObjectNode topology) {
       clusterClass

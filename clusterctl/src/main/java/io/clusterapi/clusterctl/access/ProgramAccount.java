@@ -56,10 +56,11 @@ public record ProgramAccount(ApiClient api, String namespace, String name) {
     boolean exists = find(AccessKinds.ACCOUNT, name).isPresent();
     if ((exists || !api.create(binding)) && !isStored(binding)) {
       throw new Failure(
-          "The name %s is in use in the namespace %s, but not by a ServiceAccount with the role %s."
+          ("A ServiceAccount or RoleBinding for the name %s already exists in the namespace %s, but"
+                  + " is not set up to grant the role %s.")
               .formatted(name, namespace, role),
-          "Choose another name, or omit --role to get a token with the ServiceAccount's current"
-              + " permissions.");
+          "Choose another ServiceAccount name, or omit --role to get a token with the existing"
+              + " ServiceAccount's current permissions.");
     }
     if (!exists) {
       api.create(newObject(AccessKinds.ACCOUNT));

@@ -62,7 +62,8 @@ final class AddOns {
     return ready >= wanted
         ? Optional.empty()
         : Optional.of(
-            "%s has %d of %d new Pods".formatted(MachineGroup.nameOf(addOn), ready, wanted)
+            "%s has %d of %d updated Pods available"
+                    .formatted(MachineGroup.nameOf(addOn), ready, wanted)
                 + stuckPod(pods(workload, addOn)).map(problem -> "; " + problem).orElse(""));
   }
 

@@ -55,10 +55,11 @@ public record EarlierUndos(UpgradeFacts facts, List<ObjectNode> restores) {
             && OperationObjects.takenAt(plan.snapshot()).isBefore(Instant.parse(restoredTo));
     if (behindAnUndo || behindARestore) {
       throw new Failure(
-          ("Cluster %s would be rolled back to %s, further back than an earlier undo or restore."
-                  + " Nothing has changed.")
+          ("Cluster %s has already been rolled back or restored, and this command would roll it"
+                  + " back even further, to %s. Nothing has changed.")
               .formatted(MachineGroup.nameOf(facts.objects().cluster()), plan.version()),
-          "If you want that, add --snapshot " + MachineGroup.nameOf(plan.snapshot()));
+          "To confirm this additional rollback, add --snapshot "
+              + MachineGroup.nameOf(plan.snapshot()));
     }
   }
 

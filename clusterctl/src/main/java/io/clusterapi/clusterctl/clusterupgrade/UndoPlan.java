@@ -62,7 +62,9 @@ public final class UndoPlan {
         .orElseThrow(
             () ->
                 new Failure(
-                    "Cluster %s has no matching verified snapshot of a version before %s."
+                    ("No usable snapshot of Cluster %s was found."
+                            + " To undo the upgrade, you need a verified snapshot that was taken on a Kubernetes"
+                            + " version older than %s.")
                         .formatted(name, newest),
                     "See: clusterctl snapshot list %s -n %s"
                         .formatted(name, cluster.at("/metadata/namespace").asText())));
@@ -137,7 +139,12 @@ public final class UndoPlan {
           .variables()
           .forEach(
               (from, to) ->
-                  edits.add(cluster + ": the variable with the image " + from + ": " + to));
+                  edits.add(
+                      cluster
+                          + ": in the topology variables, replace the image "
+                          + from
+                          + " with "
+                          + to));
     }
     for (Rollout rollout : stage.rollouts()) {
       Optional<MachineGroup> found = MachineGroup.find(now.objects(), rollout.id());

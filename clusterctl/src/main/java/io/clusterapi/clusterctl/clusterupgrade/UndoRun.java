@@ -60,7 +60,9 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
       rollouts.forEach(rollout -> cluster.change(objects -> revert(objects, rollout, before)));
       return true;
     } catch (Failure failure) {
-      out.accept("The specs could not be reverted: " + failure.text());
+      out.accept(
+          "The cluster's specs could not be reset to the Kubernetes version that they had before this command: "
+              + failure.text());
       return false;
     }
   }

@@ -97,7 +97,8 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
     out.accept(version + ": Add-ons");
     Optional<ApiClient> workload = workload();
     if (workload.isEmpty()) {
-      detail("their Pods are not checked: no access to the cluster from here");
+      detail(
+          "the add-ons' Pods are not checked, because clusterctl cannot access the workload cluster");
     }
     cluster.until(
         objects ->

@@ -208,7 +208,12 @@ public final class Clusterctl implements Runnable {
                     .map(cause -> "clusterctl failed: " + cause + ".")
                     .orElse("clusterctl failed unexpectedly. This is a bug."));
     if (terminal.environment().getOrDefault(DEBUG, "").isEmpty()) {
-      terminal.err().println("Run it again with " + DEBUG + "=1 and report what it prints.");
+      terminal
+          .err()
+          .println(
+              "Run the command again with "
+                  + DEBUG
+                  + "=1, and include the output in a bug report.");
     } else {
       failure.printStackTrace(terminal.err());
     }

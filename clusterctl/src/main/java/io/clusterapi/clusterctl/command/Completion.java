@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
     description = "Prints a shell completion script.",
     footer = {
       "",
-      "It changes nothing. To enable completion in the current shell:",
+      "This command only prints the script. To enable completion in the current shell:",
       "  source <(clusterctl completion bash)",
       "  clusterctl completion fish | source"
     })

@@ -22,7 +22,9 @@ import picocli.CommandLine.Spec;
     name = "delete",
     description = {
       "Deletes providers, the management plane, or a cluster.",
-      "With options, deletes the services that init installed, but no cloud resources. The command fails while those services manage clusters. Stored objects and keys are kept unless you add --include-crd or --include-namespace."
+      "Without the subcommand \"cluster\", deletes the services that clusterctl init installed,"
+          + " but no cloud resources. The command fails if those services still manage clusters."
+          + " Stored objects and keys are kept unless you add --include-crd or --include-namespace."
     },
     subcommands = DeleteCluster.class,
     abbreviateSynopsis = true)
@@ -51,7 +53,8 @@ final class Delete implements Runnable {
   @Option(
       names = "--orphan-clusters",
       description =
-          "Continues even if clusters exist or might exist. They keep running, but are no longer repaired.")
+          "Deletes the services even if they still manage clusters, or if that cannot be checked."
+              + " The clusters keep running, but are no longer repaired.")
   private boolean orphan;
 
   Delete(Terminal terminal) {
@@ -69,7 +72,7 @@ final class Delete implements Runnable {
       throw Text.failure(
           all
               ? "--all cannot be combined with provider names."
-              : "No option specifies what to delete.",
+              : "You have not specified what to delete.",
           "Specify either --all or --infrastructure NAME.");
     }
     if (all) {
@@ -78,7 +81,7 @@ final class Delete implements Runnable {
       throw Text.failure(
           "--core, --bootstrap and --control-plane refer to services that all other"
               + " services depend on.",
-          "Delete them together with --all.");
+          "To delete all services of the management plane, use --all.");
     } else {
       removeProviders(named);
     }
@@ -99,16 +102,17 @@ final class Delete implements Runnable {
     for (ProviderRequest request : foreign) {
       if (!remover.isForeign(request)) {
         throw Text.failure(
-            "%s names %s, which clusterctl has not installed."
+            "%s specifies the provider %s, but clusterctl has not installed that provider."
                 .formatted(request.option(), request.name()),
             "The ConfigMaps capi-foreign-* in capi-system list the installed foreign providers.");
       }
     }
     if (!own.isEmpty() && (data || namespace)) {
       throw Text.failure(
-          "%s needs --all: the providers share one namespace and one database."
+          ("For a built-in provider, %s can be used only together with --all, because the built-in"
+                  + " providers share one namespace and one database.")
               .formatted(data ? "--include-crd" : "--include-namespace"),
-          "Omit the option to delete only the provider.");
+          "To delete only the provider, omit --include-crd and --include-namespace.");
     }
     remover.removeProviders(Version.read(), own, foreign, data, namespace);
   }

@@ -42,7 +42,10 @@ import picocli.CommandLine.Option;
     name = "qualify",
     description = {
       "Tests a provider in your cloud account with a temporary cluster.",
-      "Shows what it will create, and asks. Then it checks, creates, validates, scales, repairs, upgrades and deletes the cluster, searches the cloud for leftovers, and writes a report without secrets.",
+      "The command shows what it will create, and asks for confirmation."
+          + " Then it checks the manifests, and creates, validates, scales, repairs, upgrades and"
+          + " deletes the cluster. Finally, it searches the cloud for leftover resources, and writes"
+          + " a report that contains no secrets.",
       "Exit codes: 0 passed, 1 something failed, 3 something could not be tested."
     },
     footer = {"", "Example:", "  clusterctl qualify -i aws --env first.env --upgrade-to v1.36.1"})
@@ -58,20 +61,22 @@ final class Qualify implements Callable<Integer> {
       names = {"-i", "--infrastructure"},
       required = true,
       paramLabel = "PROVIDER",
-      description = "Provider to qualify.")
+      description = "Infrastructure provider to test.")
   private String provider;
 
   @Option(
       names = "--env",
       paramLabel = "FILE",
       description =
-          "KEY=VALUE lines for the template's variables. Environment variables override them.")
+          "File with KEY=VALUE lines for the template's variables. Environment variables override them.")
   private Path envFile;
 
   @Option(
       names = "--flavor",
       paramLabel = "NAME",
-      description = "Flavor of the built-in template. Default: complete, if the provider has it.")
+      description =
+          "Flavor of the built-in template."
+              + " Default: the flavor named complete, if the provider has that flavor.")
   private String flavor;
 
   @Option(
@@ -83,7 +88,8 @@ final class Qualify implements Callable<Integer> {
   @Option(
       names = "--kubernetes-version",
       paramLabel = "VERSION",
-      description = "Version to create. Default: $KUBERNETES_VERSION, or the template's.")
+      description =
+          "Kubernetes version of the new cluster. Default: $KUBERNETES_VERSION, or the template's default.")
   private String version;
 
   @Option(
@@ -103,20 +109,24 @@ final class Qualify implements Callable<Integer> {
       names = "--upgrade-image",
       paramLabel = "IMAGE",
       description =
-          "Machine image of that version, for templates that name one. Default: the current name with the new version in it.")
+          "Machine image for the --upgrade-to version, if the template specifies an image."
+              + " Default: the current image name, with the Kubernetes version in that name replaced by"
+              + " the new version.")
   private String upgradeImage;
 
   @Option(
       names = "--report",
       paramLabel = "FILE",
-      description = "JSON file to write. Default: the cluster's name with .json.")
+      description =
+          "File to which the JSON report is written. Default: the cluster's name followed by .json.")
   private String reportFile;
 
   @Option(
       names = "--cleanup",
       paramLabel = "CLUSTER",
       description =
-          "Only deletes the cluster of an earlier run with the same options, and searches for leftovers.")
+          "Runs no tests. Deletes the cluster that an earlier run with the same options created,"
+              + " and searches for leftover cloud resources.")
   private String cleanup;
 
   @Option(
@@ -129,7 +139,7 @@ final class Qualify implements Callable<Integer> {
       paramLabel = "DURATION",
       converter = Seconds.class,
       defaultValue = "30m",
-      description = "How long to wait without progress. Default: 30m.")
+      description = "How long to wait for a step that makes no progress. Default: 30m.")
   private int timeoutSeconds;
 
   Qualify(Terminal terminal) {
@@ -144,7 +154,8 @@ final class Qualify implements Callable<Integer> {
     if (!CheckRequest.isSearchable(name)) {
       throw new Failure(
           "--cleanup is \"" + name + "\", which is not a cluster that clusterctl qualify created.",
-          "Use the name from its report, such as qualify-1a2b3c4d.");
+          "Pass --cleanup the name of a test cluster, such as qualify-1a2b3c4d."
+              + " The report of the earlier run contains that name.");
     }
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);
@@ -215,8 +226,8 @@ final class Qualify implements Callable<Integer> {
       throw new Failure(
           "--upgrade-to is \"%s\", but the cluster starts at %s."
               .formatted(upgradeTo, manifest.version()),
-          "Specify a newer version as vMAJOR.MINOR.PATCH, or start at an older one with"
-              + " --kubernetes-version.");
+          "Set --upgrade-to to a version (vMAJOR.MINOR.PATCH) that is newer than the cluster's"
+              + " initial version, or lower the initial version with --kubernetes-version.");
     }
     return upgradeImage == null
         ? List.of("--to", upgradeTo)
@@ -227,9 +238,9 @@ final class Qualify implements Callable<Integer> {
     PrintWriter out = terminal.out();
     plan.forEach(out::println);
     out.println(
-        "It also creates the cluster's network and API endpoint, if the template declares them.");
+        "The test also creates the cluster's network and API endpoint, if the template declares them.");
     if (request.volume()) {
-      out.println("Each validation creates a volume of 1 GiB.");
+      out.println("Each time the cluster is validated, a test volume of 1 GiB is created.");
     }
     if (request.loadBalancer()) {
       out.println("Each validation creates a load balancer.");
@@ -237,7 +248,7 @@ final class Qualify implements Callable<Integer> {
     out.println(
         upgradeTo == null
             ? "The upgrade is not tested, because --upgrade-to is missing."
-            : "The cluster is upgraded to " + upgradeTo + ".");
+            : "The cluster will be upgraded to " + upgradeTo + ".");
     out.println(
         "These resources may cost money. They are deleted at the end, even after a failure.");
     out.println("If this process is killed, repeat the command with --cleanup " + name);
@@ -279,7 +290,7 @@ final class Qualify implements Callable<Integer> {
     terminal
         .out()
         .printf(
-            "The %s %s. The report %s shows names and addresses, but no secrets.%n",
+            "The %s %s. The report %s contains names and addresses, but no secrets.%n",
             cleanup == null ? "qualification of " + provider : "cleanup",
             result == Verdict.NOT_TESTED ? "is incomplete" : result.words(),
             file);

@@ -73,11 +73,11 @@ public record Components(
       throw new Failure(
           "%s needs variables that are not set:\n%s."
               .formatted(request.label(), String.join(", ", e.names())),
-          "Set them in the environment or in clusterctl.yaml.");
+          "Set the missing variables in the environment or in clusterctl.yaml.");
     } catch (TemplateError | ManifestInvalid e) {
       throw new Failure(
           "The components of %s are unreadable:\n%s.".formatted(request.label(), e.getMessage()),
-          "Check the file and the values of its variables.");
+          "Check the provider's components file and the values of its variables.");
     }
   }
 

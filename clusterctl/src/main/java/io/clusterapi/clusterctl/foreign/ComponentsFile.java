@@ -43,9 +43,10 @@ record ComponentsFile(String version, String text) {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "%s names \"%s\", which is not a known provider."
+                        "%s specifies \"%s\", which is not a known provider."
                             .formatted(request.option(), request.name()),
-                        "clusterctl config repositories lists the providers. For another one, write\n%s %s=FILE, or add it to clusterctl.yaml."
+                        ("clusterctl config repositories lists the providers."
+                                + " For any other provider, use\n%s %s=FILE, or add it to clusterctl.yaml.")
                             .formatted(request.option(), request.name())));
     return location.matches("https?://.*")
         ? download(request, location)
@@ -104,7 +105,7 @@ record ComponentsFile(String version, String text) {
   private static ComponentsFile download(ProviderRequest request, String location) {
     String address = resolveRelease(location, request.version());
     String remedy =
-        "Check the address and the version. Or download the file, and write\n%s %s=FILE."
+        "Check the URL and the version. Or download the file, and use\n%s %s=FILE."
             .formatted(request.option(), request.name());
     try {
       HttpResponse<InputStream> answer =

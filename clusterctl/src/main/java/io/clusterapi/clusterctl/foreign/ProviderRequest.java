@@ -19,7 +19,7 @@ public record ProviderRequest(ProviderType type, String name, String version, St
     if (!parts.matches()) {
       throw new Failure(
           "--%s is \"%s\", which is not a valid provider name.".formatted(type.word(), text),
-          "Write NAME, NAME:VERSION or NAME=FILE, with a name in lower case.");
+          "Specify a provider as NAME, NAME:VERSION or NAME=FILE, with NAME in lower case.");
     }
     return new ProviderRequest(
         type,

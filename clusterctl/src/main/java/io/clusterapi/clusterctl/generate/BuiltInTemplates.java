@@ -49,7 +49,7 @@ public final class BuiltInTemplates {
               + "\"; available providers: "
               + String.join(", ", ProviderCatalog.names())
               + ".",
-          "Specify one of these with --infrastructure, or a template file with --from FILE.");
+          "Specify an available provider with --infrastructure, or a template file with --from FILE.");
     }
     if (!flavors.contains(flavor)) {
       throw new Failure(

@@ -56,7 +56,8 @@ public final class ClusterManifest {
       }
       if (objects.isEmpty()) {
         throw new Failure(
-            "There is no object in the template.", "Check that it is the right file.");
+            "There is no object in the template.",
+            "Check that you specified the right template file.");
       }
       return objects;
     } catch (TemplateError e) {
@@ -64,7 +65,7 @@ public final class ClusterManifest {
     } catch (ManifestInvalid e) {
       throw new Failure(
           "The rendered template is not a valid manifest: " + e.getMessage() + ".",
-          "Check the values of its variables; --list-variables shows them.");
+          "Check the values of the template's variables; --list-variables lists the variables.");
     }
   }
 

@@ -73,7 +73,7 @@ public record ClusterRequest(
             + " but is \""
             + text
             + "\".",
-        "Set it with " + option + " or in the environment.");
+        "Set the number of machines with " + option + " or in the environment.");
   }
 
   private static String version(String version) {
@@ -82,7 +82,7 @@ public record ClusterRequest(
           "The Kubernetes version must be a semantic version such as v1.35.3 but is \""
               + version
               + "\".",
-          "Set it with --kubernetes-version or in the environment as KUBERNETES_VERSION.");
+          "Set the version with --kubernetes-version or in the environment as KUBERNETES_VERSION.");
     }
     return version.startsWith("v") ? version : "v" + version;
   }

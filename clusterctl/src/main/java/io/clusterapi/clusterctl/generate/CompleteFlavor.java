@@ -58,8 +58,8 @@ public final class CompleteFlavor {
     List<String> repositories = findRepositories(template).toList();
     if (!repositories.isEmpty()) {
       needs.add(
-          "A management plane on Kubernetes must allow the chart repositories; see"
-              + " docs/guide/network.md:");
+          "If the management plane runs on Kubernetes, give it the following setting, so that it"
+              + " is allowed to use the chart repositories (see docs/guide/network.md):");
       needs.add("capi.addons.allowed-repositories=" + String.join(",", repositories));
     }
     return needs;

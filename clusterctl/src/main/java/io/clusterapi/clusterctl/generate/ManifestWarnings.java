@@ -28,7 +28,8 @@ public final class ManifestWarnings {
                         .findValuesAsText("value")
                         .contains(restricted))) {
       warnings.add(
-          "new Azure subscriptions cannot use %s; for a new cluster, set AZURE_CONTROL_PLANE_MACHINE_TYPE and AZURE_NODE_MACHINE_TYPE to %s"
+          ("new Azure subscriptions cannot use the VM size %s; for a new cluster, set"
+                  + " AZURE_CONTROL_PLANE_MACHINE_TYPE and AZURE_NODE_MACHINE_TYPE to %s")
               .formatted(restricted, PinnedFacts.value("azure.size")));
     }
     if (lacksHostAliases(objects)) {

@@ -20,14 +20,15 @@ public final class PolicyNotes {
         .results()
         .map(
             found ->
-                "The files do not specify %s. Replace it in the output.".formatted(found.group()))
+                "The files provide no value for the placeholder %s. Replace it in the output."
+                    .formatted(found.group()))
         .distinct()
         .forEach(notes::add);
     int length = document.replaceAll("\\s", "").length();
     if (document.contains("\"Statement\"") && length > MAX_IAM_LENGTH) {
       notes.add(
-          ("The policy has %d characters, but IAM accepts at most %d in a managed policy. Split the"
-                  + " --features over two policies.")
+          ("The policy has %d characters, but IAM accepts at most %d in a managed policy."
+                  + " Generate two policies, each with a part of the --features list.")
               .formatted(length, MAX_IAM_LENGTH));
     }
     return notes;

@@ -83,7 +83,7 @@ public record HistoryClient(ApiClient api, String namespace, String name) {
     return new Failure(
         "There was no cluster %s in the namespace %s at %s."
             .formatted(name, namespace, moment.path("at").asText()),
-        "It existed %s. The history goes back to %s."
+        "A cluster with that name existed %s. The history goes back to %s."
             .formatted(lives, moment.path("keptSince").asText()));
   }
 

@@ -30,7 +30,7 @@ public final class Timeline {
     for (JsonNode other : timeline.path("clusters")) {
       if (!other.equals(cluster)) {
         lines.add(
-            "Another cluster had this name %s: see --uid %s."
+            "Another cluster had this name %s. To see its history, add --uid %s."
                 .formatted(describeLife(other), other.path("uid").asText()));
       }
     }
@@ -69,7 +69,7 @@ public final class Timeline {
           case "Created" -> "created by";
           case "Deleted" -> "deleted by";
           case "Found" -> "first reported by";
-          case "Left" -> "removed from here by";
+          case "Left" -> "removed from this cluster or management plane by";
           default -> "changed by";
         };
     lines.add("%s  %s %s %s".formatted(entry.path("at").asText(), nameOf(entry), verb, actor));
@@ -103,7 +103,7 @@ public final class Timeline {
   private static String describeChange(JsonNode change) {
     String values =
         change.path("hidden").asBoolean()
-            ? "changed (the history hides its value)"
+            ? "changed (the history does not show this field's value)"
             : valueOf(change.path("before")) + " -> " + valueOf(change.path("after"));
     return change.path("path").asText() + ": " + values;
   }

@@ -84,10 +84,11 @@ public record Choices(
     for (String provider : providers) {
       if (ProviderCatalog.named(provider).filter(left::displaces).isPresent()) {
         throw Text.failure(
-            "The provider %s cannot run while the host cluster serves %s."
+            "The provider %s cannot run while the Kubernetes cluster itself serves %s."
                 .formatted(provider, left),
-            ("Remove either the provider or that API version from the options. clusterctl delete"
-                    + " --infrastructure %s removes an installed provider.")
+            ("Remove the provider from the options, or remove the provider's API version from"
+                    + " --leave-to-host. If the provider is already installed, remove it with clusterctl"
+                    + " delete --infrastructure %s.")
                 .formatted(provider));
       }
     }
@@ -120,7 +121,9 @@ public record Choices(
     try {
       return LeftVersions.parse(setting);
     } catch (IllegalArgumentException e) {
-      throw Text.failure(e.getMessage() + ".", "Correct --leave-to-host or --set.");
+      throw Text.failure(
+          e.getMessage() + ".",
+          "Correct the API groups that you passed to --leave-to-host or --set.");
     }
   }
 
@@ -155,9 +158,9 @@ public record Choices(
     String prefix = settings.getOrDefault("capi.kafka.prefix", "");
     if (!TOPIC_PREFIX.matcher(prefix).matches()) {
       throw Text.failure(
-          "capi.kafka.prefix is \"%s\".".formatted(prefix),
-          "Use at most 100 letters, digits, dots, hyphens and underscores, and begin with a letter"
-              + " or digit.");
+          "capi.kafka.prefix is \"%s\", which is not a valid topic prefix.".formatted(prefix),
+          "The prefix must begin with a letter or digit, and have at most 100 letters, digits,"
+              + " dots, hyphens and underscores.");
     }
     if (kafka.equals("strimzi") && !prefix.isEmpty()) {
       overlay.withArrayProperty("patches").add(prefixStrimziAcls(prefix));
@@ -224,7 +227,7 @@ public record Choices(
     throw Text.failure(
         "--%s is \"%s\", which is not a valid server."
             .formatted(server, TextRedaction.redactAddress(chosen)),
-        "Use evaluation, %s or %s. The password goes into the variable %s."
+        "Use evaluation, %s or %s. Put the password in the environment variable %s."
             .formatted(operator, form, passwordVariable(server)));
   }
 

@@ -60,8 +60,9 @@ public record Credentials(
       if (host.get(id).isEmpty()) {
         if (!authorities.containsKey(server)) {
           throw Text.failure(
-              "%s needs the CA certificate of the server.".formatted(id),
-              "Specify its PEM file with --%s-ca.".formatted(server));
+              "%s cannot be created without the CA certificate of your external Kafka or PostgreSQL server."
+                  .formatted(id),
+              "Specify the PEM file of the CA certificate with --%s-ca.".formatted(server));
         }
         secrets.add(
             secret(
@@ -86,7 +87,9 @@ public record Credentials(
         taken.expiryVariable().filter(name -> !environment.getOrDefault(name, "").isEmpty());
     if (expiry.isPresent()) {
       throw Text.failure(
-          expiry.get() + " is set: these credentials expire, and the provider would stop working.",
+          "The variable "
+              + expiry.get()
+              + " is set, so the credentials are temporary. The provider would stop working when they expire.",
           "Use a long-lived access key, or give the ServiceAccount provider-%s an IAM role."
               .formatted(provider));
     }
@@ -102,7 +105,7 @@ public record Credentials(
     if (value.isEmpty()) {
       throw Text.failure(
           "%s needs the variable %s, which is not set.".formatted(secret, variable),
-          "Export it and run the command again.");
+          "Export the missing environment variable and run the command again.");
     }
     return value;
   }

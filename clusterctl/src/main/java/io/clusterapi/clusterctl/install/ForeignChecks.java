@@ -55,16 +55,16 @@ final class ForeignChecks {
   private static void requireShape(Components provider, Release release) {
     if (provider.ofKind("Namespace").size() != 1) {
       throw Text.failure(
-          "The components of %s have %d Namespaces."
+          "The components of %s contain %d Namespaces."
               .formatted(provider.title(), provider.ofKind("Namespace").size()),
-          "A components file must have exactly one. Specify the file from the provider's release.");
+          "A components file must contain exactly one Namespace. Specify the file from the provider's release.");
     }
     for (ObjectNode object : provider.objects()) {
       if (release.ids().stream().anyMatch(ObjectId.of(object)::sameObject)) {
         throw Text.failure(
-            "The components of %s have %s, which belongs to the management plane."
+            "The components of %s contain %s, which belongs to the management plane."
                 .formatted(provider.title(), ObjectId.of(object)),
-            "Give that object another name in the file.");
+            "Rename the conflicting object in the provider's components file.");
       }
     }
     if (provider.request().type().needsBridge()
@@ -72,7 +72,7 @@ final class ForeignChecks {
       throw Text.failure(
           "No CRD of %s has the label cluster.x-k8s.io/v1beta1 or cluster.x-k8s.io/v1beta2."
               .formatted(provider.title()),
-          "Choose a version of the provider that follows one of these contracts.");
+          "Choose a version of the provider that implements the Cluster API contract v1beta1 or v1beta2.");
     }
   }
 
@@ -91,9 +91,9 @@ final class ForeignChecks {
           .ifPresent(
               kind -> {
                 throw Text.failure(
-                    "%s defines %s, a kind of the built-in %s."
+                    "%s defines %s, but that kind belongs to the built-in service %s."
                         .formatted(provider.title(), kind, kind.owner().service()),
-                    "Use that service instead of this provider.");
+                    "Use the built-in service instead of installing this provider.");
               });
     }
   }
@@ -103,7 +103,8 @@ final class ForeignChecks {
     List<String> kept =
         versions.stream().filter(version -> !LeftVersions.leavable().contains(version)).toList();
     String collision =
-        "The CRDs of %s are in %s, which the gateway serves too. Only one of the two can serve a version."
+        ("The CRDs of %s use %s, which the management plane's gateway also serves."
+                + " An API version can be served by CRDs or by the gateway, but not by both.")
             .formatted(String.join(", ", names), String.join(" and ", versions));
     if (kept.contains(LeftVersions.HELM_VERSION)) {
       throw Text.failure(collision, "Use the built-in add-ons, or add --helm-addons=false.");
@@ -113,7 +114,7 @@ final class ForeignChecks {
     }
     throw Text.failure(
         collision,
-        "Nothing was changed. To let the host cluster serve it, add\n  --leave-to-host %s\n%s"
+        "Nothing was changed. To let the CRDs serve it, add\n  --leave-to-host %s\n%s"
             .formatted(String.join(",", versions), describeLoss(left)));
   }
 
@@ -147,18 +148,19 @@ final class ForeignChecks {
     List<String> sentences = new ArrayList<>();
     if (!displaced.isEmpty()) {
       sentences.add(
-          "The built-in providers %s then cannot run here."
+          "With --leave-to-host, these built-in providers cannot run in this management plane: %s."
               .formatted(String.join(", ", displaced)));
     }
     if (!hidden.isEmpty()) {
       sentences.add(
-          "Only the gateway's own address then serves %s, not the host cluster."
+          ("With --leave-to-host, you can access %s only at the gateway's own address, not through"
+                  + " the Kubernetes cluster's API server.")
               .formatted(Text.some(hidden)));
     }
     if (affected.size() > hidden.size()) {
       sentences.add(
-          "Manifests for the other built-in kinds of that group must then use another"
-              + " API version.");
+          "Manifests for the remaining built-in kinds of the same API group must use an API"
+              + " version that is not listed in --leave-to-host.");
     }
     return String.join(" ", sentences);
   }
@@ -167,8 +169,10 @@ final class ForeignChecks {
   private static void requireKinds(Host host, Components provider) {
     if (provider.needsCertManager() && !host.serves(CERTIFICATES)) {
       throw Text.failure(
-          provider.title() + " needs cert-manager for its webhooks, and the cluster has none.",
-          "Unlike upstream's clusterctl, this one does not install it. Install cert-manager (https://cert-manager.io), then run the command again.");
+          provider.title()
+              + " needs cert-manager for its webhooks, but cert-manager is not installed in the cluster.",
+          "Install cert-manager (https://cert-manager.io), then run the command again."
+              + " Unlike upstream's clusterctl, this clusterctl does not install cert-manager for you.");
     }
     Set<String> defined =
         provider.ofKind(Components.DEFINITION).stream()

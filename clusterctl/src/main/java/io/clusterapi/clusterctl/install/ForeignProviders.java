@@ -141,7 +141,8 @@ final class ForeignProviders {
             if (!host.serves(id)) {
               host.api().forgetKinds();
               // No watch reports a change of discovery, and a failure makes the wait ask again.
-              throw Text.failure("the cluster does not serve " + id.kind() + " yet", "");
+              throw Text.failure(
+                  "the Kubernetes cluster's API does not serve the kind " + id.kind() + " yet", "");
             }
           }
           return List.of();

@@ -28,8 +28,8 @@ record ForeignRecord(String label, String version, List<ObjectId> objects) {
       return Mapper.json().readValue(map.path("data").path(KEY).asText(), ForeignRecord.class);
     } catch (JsonProcessingException e) {
       throw Text.failure(
-          "%s of %s in capi-system is unreadable.".formatted(KEY, ObjectId.of(map)),
-          "Delete that ConfigMap, and install the provider again.");
+          "The key %s of %s in capi-system is unreadable.".formatted(KEY, ObjectId.of(map)),
+          "Delete the unreadable ConfigMap, and install the provider again.");
     }
   }
 

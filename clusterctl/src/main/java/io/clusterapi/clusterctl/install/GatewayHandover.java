@@ -54,7 +54,7 @@ record GatewayHandover(Host host, Release next) {
   }
 
   private void reconnectTo(JsonNode hash) {
-    host.say("   the host cluster connects to the new gateway");
+    host.say("   the cluster's API server is switching to the new gateway");
     ObjectNode narrowed = copy(SERVICE);
     narrowed.withObject("/spec/selector").set(HASH, hash);
     host.api().applyOnServer(narrowed);

@@ -48,7 +48,8 @@ final class HostNotes {
             .toList();
     if (!lost.isEmpty()) {
       host.say(
-          "Warning: these clusters still run, but their namespace is gone: %s. Create the namespace again, with its Secrets and ConfigMaps."
+          ("Warning: these clusters are still running, but their namespace no longer exists: %s."
+                  + " Create the namespace again, with its Secrets and ConfigMaps.")
               .formatted(Text.some(lost)));
     }
   }

@@ -39,14 +39,15 @@ final class HostRequirements {
     if (version.matches() && Integer.parseInt(version.group(1)) < OLDEST_MINOR) {
       throw Text.failure(
           "The cluster runs Kubernetes " + version.group() + ".",
-          "Upgrade it to v1." + OLDEST_MINOR + " or newer first.");
+          "Upgrade the cluster to Kubernetes v1." + OLDEST_MINOR + " or newer first.");
     }
     refuseHiddenDefinitions(host, release);
     for (ObjectId id : release.ids()) {
       if (!host.serves(id)) {
         throw Text.failure(
-            "The cluster lacks the kind %s of %s.".formatted(id.kind(), id.apiVersion()),
-            OPERATORS.getOrDefault(id.group(), "Enable this API in the cluster first."));
+            "The cluster does not serve the kind %s of %s.".formatted(id.kind(), id.apiVersion()),
+            OPERATORS.getOrDefault(
+                id.group(), "Enable the missing API version in the cluster first."));
       }
       if (id.kind().equals("Namespace")
           && host.get(id)
@@ -54,8 +55,8 @@ final class HostRequirements {
               .isPresent()) {
         throw Text.failure(
             id + " is being deleted.",
-            "Wait until it is gone, then run the command again. If it is stuck, clusterctl"
-                + " delete --all removes the APIServices that block its deletion.");
+            "Wait until the namespace is gone, then run the command again."
+                + " If the deletion is stuck, run clusterctl delete --all to remove the APIServices that block it.");
       }
     }
   }
@@ -90,11 +91,14 @@ final class HostRequirements {
     }
     if (!hidden.isEmpty()) {
       throw Text.failure(
-          "This installation would hide the objects of CustomResourceDefinitions that serve one of its API versions: %s."
+          ("The management plane would serve the same API versions as these"
+                  + " CustomResourceDefinitions, and so hide their custom resources: %s.")
               .formatted(Text.some(hidden)),
           hidden.stream().allMatch(name -> name.startsWith("helm"))
               ? "Remove upstream's Helm provider first, or add --helm-addons=false."
-              : "For a foreign provider, add --leave-to-host GROUP/VERSION. For upstream's Cluster API, use another cluster, or remove it first.");
+              : "If the CRDs belong to a foreign (third-party) provider, add --leave-to-host GROUP/VERSION."
+                  + " If they belong to upstream Cluster API, install in another cluster, or uninstall"
+                  + " upstream Cluster API first.");
     }
   }
 }

@@ -96,7 +96,8 @@ public final class Installer {
     summarize(applied, secrets.isEmpty() && setUp.isEmpty());
     for (String provider : credentials.lacking(host, choices)) {
       host.say(
-          "Note: provider-%s has no credentials of its own. See --credentials-from-env."
+          ("Note: no Secret with cloud credentials exists for provider-%s."
+                  + " To create one, use --credentials-from-env.")
               .formatted(provider));
     }
     MonitoringCheck.warn(host, release);
@@ -122,7 +123,10 @@ public final class Installer {
     String names =
         Stream.concat(choices.providers().stream(), foreign.stream().map(Components::title))
             .collect(Collectors.joining(", "));
-    String none = choices.bridge() ? "only foreign ones" : "none; add one with --infrastructure";
+    String none =
+        choices.bridge()
+            ? "only foreign (third-party) providers"
+            : "none; add one with --infrastructure";
     host.say("  Providers:  " + (names.isEmpty() ? none : names));
     choices
         .leftVersions()
@@ -163,9 +167,9 @@ public final class Installer {
     Release installed = known.release();
     if (!known.deleted() && !installed.samePrograms(release)) {
       throw Text.failure(
-          "The cluster runs %s, and this would install another build, %s."
+          "The installed management plane is %s, but this command would install a different build, %s."
               .formatted(installed.title(), release.title()),
-          "init does not upgrade. See clusterctl upgrade plan.");
+          "clusterctl init does not upgrade an installation. To upgrade, start with clusterctl upgrade plan.");
     }
     refuseOtherServer("--kafka", installed.choices().kafka(), release.choices().kafka());
     refuseOtherServer("--postgres", installed.choices().postgres(), release.choices().postgres());
@@ -174,11 +178,12 @@ public final class Installer {
   private static void refuseOtherServer(String option, String installed, String given) {
     if (!installed.equals(given)) {
       throw Text.failure(
-          ("%s is %s, but the installation uses %s. With another server, it would lose the"
-                  + " records of its clusters.")
+          ("%s is %s, but the installation uses %s."
+                  + " Switching to a different server would lose the stored data of the installation's clusters.")
               .formatted(option, given, installed),
-          "Install in another cluster and use clusterctl move. If only the server's address has"
-              + " changed, specify the new one with --set.");
+          "To switch to another Kafka or PostgreSQL server, install a management plane in another"
+              + " cluster, and transfer the clusters with clusterctl move."
+              + " If only the server's address has changed, specify the new address with --set.");
     }
   }
 }

@@ -32,7 +32,7 @@ final class InventoryStore {
     if (found.isEmpty() && host.get(ObjectId.own("apps/v1", "Deployment", "gateway")).isPresent()) {
       throw Text.failure(
           "The installation in capi-system was not created by clusterctl: it has no " + ID + ".",
-          "Change it with the tool that created it, such as kubectl apply -k.");
+          "Change the installation with the tool that created it, such as kubectl apply -k.");
     }
     return found;
   }
@@ -44,7 +44,7 @@ final class InventoryStore {
   static Failure notInstalled() {
     return Text.failure(
         "This cluster has no management plane.",
-        "Install one with clusterctl init, or specify another cluster with --kubeconfig.");
+        "Install a management plane with clusterctl init, or specify another cluster with --kubeconfig.");
   }
 
   /** As last read or written. */
@@ -70,7 +70,7 @@ final class InventoryStore {
             () ->
                 Text.failure(
                     "Another command changed the installation at the same time.",
-                    "Run this command again after the other one has finished.")));
+                    "Wait for the other clusterctl command to finish, then run this command again.")));
   }
 
   /** Deletes the obsolete objects that pass the test, and removes them from the inventory. */
@@ -88,8 +88,8 @@ final class InventoryStore {
     }
     if (stored == null || stored.release() == null) {
       throw Text.failure(
-          "%s of %s in capi-system is unreadable.".formatted(KEY, ID),
-          "Use the clusterctl that wrote it, or restore it from a backup.");
+          "The key %s of %s in capi-system is unreadable.".formatted(KEY, ID),
+          "Use the clusterctl version that wrote the ConfigMap, or restore the ConfigMap from a backup.");
     }
     resourceVersion = map.at("/metadata/resourceVersion").asText();
     return stored;

@@ -6,6 +6,7 @@ import io.clusterapi.clusterctl.ResourceType;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
+import io.clusterapi.model.feature.Feature;
 import io.clusterapi.model.feature.Features;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +17,10 @@ import java.util.Optional;
  */
 record ManagementApi(Host host, Release release) {
   private static final String FIREWALL =
-      "The gateway is ready, but the host cluster's API server cannot reach it. If this"
-          + " persists, allow traffic from the control plane to port 8443 of the Pods; private"
-          + " GKE clusters need a firewall rule. Until then, namespace deletions cannot finish."
+      "The management plane's gateway is ready, but the Kubernetes cluster's API server cannot"
+          + " reach it. If this persists, allow traffic from the control plane to port 8443 of the"
+          + " Pods; private GKE clusters need a firewall rule."
+          + " While the gateway is unreachable, no namespace deletion can finish."
           + " To remove a new installation, run clusterctl delete --all --orphan-clusters.";
 
   /** Call it when all Pods are ready. */
@@ -48,7 +50,8 @@ record ManagementApi(Host host, Release release) {
     host.api().forgetKinds();
     List<String> stale = versions.stream().filter(host.api()::isStale).toList();
     if (!stale.isEmpty()) {
-      return List.of("the host cluster's API discovery has not yet loaded " + Text.some(stale));
+      return List.of(
+          "the Kubernetes cluster's API discovery does not yet list " + Text.some(stale));
     }
     List<String> services =
         release.ofKind("Deployment").stream().map(one -> ObjectId.of(one).name()).toList();
@@ -60,11 +63,15 @@ record ManagementApi(Host host, Release release) {
   }
 
   /** A kind that older releases have too, since a rollback also waits here. */
-  private static Optional<Kind> chooseKind(Owner owner, List<String> versions) {
+  static Optional<Kind> chooseKind(Owner owner, List<String> versions) {
     return Kinds.ownedBy(owner).stream()
         .filter(kind -> kind.namespaced() && versions.contains(kind.apiVersion()))
-        .filter(kind -> !Features.BUILT_IN.kinds().contains(kind.kind()))
+        .filter(kind -> Features.BUILT_IN.all().stream().noneMatch(one -> introduces(one, kind)))
         .findFirst();
+  }
+
+  private static boolean introduces(Feature feature, Kind kind) {
+    return feature.type() == Feature.Type.KIND && feature.name().equals(kind.kind());
   }
 
   /** Returns the failure. */
@@ -72,7 +79,8 @@ record ManagementApi(Host host, Release release) {
     try {
       Optional<ResourceType> type = host.api().type(kind.apiVersion(), kind.kind());
       if (type.isEmpty()) {
-        return Optional.of("the host cluster's API discovery lacks the kind " + kind.kind());
+        return Optional.of(
+            "the Kubernetes cluster's API discovery does not list the kind " + kind.kind());
       }
       host.api()
           .read(

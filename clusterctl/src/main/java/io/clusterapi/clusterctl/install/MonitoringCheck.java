@@ -70,11 +70,12 @@ final class MonitoringCheck {
     if (!(namespaces.isObject()
         ? selects(namespaces, namespace)
         : ObjectId.of(prometheus).namespace().equals(Release.NAMESPACE))) {
-      remedies.add("  Let its spec.%sNamespaceSelector select capi-system.".formatted(prefix));
+      remedies.add(
+          "  Change its spec.%sNamespaceSelector to select capi-system.".formatted(prefix));
     }
     JsonNode selector = prometheus.path("spec").path(prefix + "Selector");
     if (!selector.isObject()) {
-      remedies.add("  Give it a spec.%sSelector.".formatted(prefix));
+      remedies.add("  Set its spec.%sSelector.".formatted(prefix));
     } else if (!selects(selector, object)) {
       remedies.add(
           selector.path("matchExpressions").isEmpty()

@@ -21,10 +21,14 @@ record OperatorServers(Host host, Release release) {
           "Kafka",
               new Operated(
                   "strimzi.io/cluster",
-                  "Strimzi must run and watch capi-system; set watchAnyNamespace or watchNamespaces in its chart."),
-          "KafkaUser", new Operated("", "Strimzi creates the user when the Kafka is ready."),
+                  "Check that the Strimzi operator is running and watches the namespace capi-system."
+                      + " To make it watch that namespace, set watchAnyNamespace or watchNamespaces in its Helm chart."),
+          "KafkaUser",
+              new Operated("", "Strimzi creates the Kafka user when the Kafka cluster is ready."),
           "Cluster",
-              new Operated("cnpg.io/cluster", "CloudNativePG must run and watch capi-system."));
+              new Operated(
+                  "cnpg.io/cluster",
+                  "Check that the CloudNativePG operator is running and watches the namespace capi-system."));
 
   List<ObjectId> ids() {
     return release.ids().stream().filter(id -> KINDS.containsKey(id.kind())).toList();
@@ -49,7 +53,8 @@ record OperatorServers(Host host, Release release) {
     Operated kind = KINDS.get(id.kind());
     JsonNode status = server.path("status");
     if (status.isEmpty()) {
-      return "it has no status, so no operator has seen it. " + kind.unseen();
+      return "the object has no status, which means that no operator has reconciled it yet. "
+          + kind.unseen();
     }
     // CloudNativePG has a phase. Strimzi has the condition NotReady, which is then true.
     Stream<JsonNode> messages =

@@ -44,8 +44,8 @@ public record PlaneLevel(ApiClient api) {
     } catch (ApiFailure refusal) {
       if (refusal.code() == 404) {
         throw Text.failure(
-            "This management plane has no feature level.",
-            "Its version is older than feature levels. See clusterctl upgrade plan.");
+            "This management plane's release is too old to support feature levels.",
+            "To upgrade the management plane, start with clusterctl upgrade plan.");
       }
       // The usual advice for these codes is about manifests; the message has its own.
       throw refusal.code() == 400 || refusal.code() == 409

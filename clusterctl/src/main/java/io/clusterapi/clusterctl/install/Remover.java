@@ -67,7 +67,7 @@ public final class Remover {
       if (!objects.isEmpty()) {
         throw Text.failure(
             "--include-crd would delete " + Text.some(objects) + ".",
-            "Delete these objects first, while " + provider.label() + " runs.");
+            "Delete these objects first, while " + provider.label() + " is still running.");
       }
     }
     if (!own.isEmpty()) {
@@ -94,14 +94,14 @@ public final class Remover {
             .keepingServersOf(known.release());
     if (!rest.samePrograms(known.release())) {
       throw Text.failure(
-          "The cluster runs %s, and this clusterctl is a different build, v%s."
+          "The installed management plane is %s, but this clusterctl is a different build, v%s."
               .formatted(known.release().title(), version),
-          "Use the clusterctl of the installation, or upgrade first.");
+          "Use the clusterctl that matches the installation, or upgrade the installation first.");
     }
     for (String provider : providers) {
       if (known.objects().stream().noneMatch(id -> id.name().equals("provider-" + provider))) {
         throw Text.failure(
-            "--infrastructure names " + provider + ", which is not installed.",
+            "--infrastructure specifies " + provider + ", which is not installed.",
             "Installed providers: "
                 + (choices.providers().isEmpty() ? "none" : String.join(", ", choices.providers()))
                 + ".");
@@ -136,7 +136,7 @@ public final class Remover {
     if (data && !choices.externalServers().isEmpty()) {
       throw Text.failure(
           "--include-crd cannot delete the data in your own Kafka and PostgreSQL.",
-          "Omit the option, and drop the database and the topics %scapi.* yourself."
+          "Omit --include-crd, and delete the database and the Kafka topics %scapi.* yourself."
               .formatted(choices.settings().getOrDefault("capi.kafka.prefix", "")));
     }
     List<String> owners =
@@ -250,7 +250,8 @@ public final class Remover {
       if (!orphan) {
         throw Text.failure(
             "Cannot tell whether clusters exist: " + failure.getMessage(),
-            "Nothing was deleted. Bring the services back with clusterctl init, or accept the risk with --orphan-clusters."
+            "Nothing was deleted. Start the services again with clusterctl init, or add"
+                + " --orphan-clusters to delete without checking for clusters."
                 + (forGood
                     ? " That destroys the stored objects and credentials of any clusters."
                     : ""));
@@ -268,10 +269,10 @@ public final class Remover {
     }
     if (!orphan) {
       throw Text.failure(
-          "Nothing would manage " + Text.some(managed) + ".",
+          "This would leave " + Text.some(managed) + " unmanaged.",
           remedy + "\nTo leave them running unmanaged, add --orphan-clusters.");
     }
-    host.say("Warning: nothing manages " + Text.some(managed) + " from now on.");
+    host.say("Warning: this leaves " + Text.some(managed) + " unmanaged.");
     return true;
   }
 

@@ -25,7 +25,8 @@ final class StorageCheck {
     }
     if (classes.isEmpty()) {
       host.say(
-          "Warning: the cluster has no storage class. Kafka and PostgreSQL wait for their volumes until it has a default one.");
+          "Warning: the cluster has no storage class."
+              + " Kafka and PostgreSQL cannot start until you create a default storage class for their volumes.");
       return;
     }
     List<String> names = classes.stream().map(found -> ObjectId.of(found).name()).toList();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public final class Upgrader {
   private static final String TRY = "1. Test each new service on standby, next to the old one";
   private static final String STOP =
-      "2. Stop all services; clusters keep running, the management API is unavailable";
+      "2. Stop all services; clusters keep running, but the management API is down";
   private static final String START = "3. Start the new services, which migrate their tables";
   private static final String PRUNE = "4. Remove the objects that only the old version needs";
   private static final String ROLL =
@@ -113,8 +113,11 @@ public final class Upgrader {
     Inventory known = installed();
     if (known.previous() == null) {
       throw Text.failure(
-          "There is no version to roll back to from " + known.release().title() + ".",
-          "A rollback undoes the last upgrade, unless init or delete has changed the installation since.");
+          "The management plane runs "
+              + known.release().title()
+              + ", and has no previous version to roll back to.",
+          "A rollback can undo only the last upgrade, and only if clusterctl init or delete has"
+              + " not changed the installation since then.");
     }
     if (!dataRestored && !canGoBack()) {
       throw Text.failure(unreadable(), RESTORE);
@@ -136,7 +139,7 @@ public final class Upgrader {
             failure.getMessage(),
             "Nothing was rolled back. Fix the cause, or run clusterctl upgrade rollback --force.");
       }
-      host.say("The feature level stays as it is: " + failure.getMessage());
+      host.say("The feature level could not be lowered: " + failure.getMessage());
     }
   }
 
@@ -153,14 +156,15 @@ public final class Upgrader {
     known.refuseOlder(next);
     if (!next.equals(newest)) {
       host.say(
-          "Kafka and PostgreSQL keep their versions. To restart them as %s, add --upgrade-servers."
+          ("Kafka and PostgreSQL keep their current versions."
+                  + " To also upgrade these servers, add --upgrade-servers, which restarts them with the images %s.")
               .formatted(String.join(" and ", Release.images(newest.ofKind("StatefulSet")))));
     }
     if (known.upgrading()) {
       host.say("An earlier upgrade has not finished.");
     } else if (next.equals(known.release())) {
       host.say(
-          "The management plane runs %s, the newest that this clusterctl has."
+          "The management plane runs %s, the newest version that this clusterctl can install."
               .formatted(next.title()));
       return Optional.empty();
     }
@@ -195,7 +199,7 @@ public final class Upgrader {
     }
     try {
       goBack(false);
-      return "The upgrade was rolled back. Fix the cause and run it again.";
+      return "The upgrade was rolled back. Fix the cause and run clusterctl upgrade apply again.";
     } catch (Failure failure) {
       return "The rollback also failed: "
           + failure.getMessage()

@@ -57,7 +57,7 @@ record Workloads(Host host) {
       }
       host.apply(release, service::equals);
       awaitRollout(List.of(service));
-      host.say("   " + service.name() + " is replaced");
+      host.say("   " + service.name() + " has been replaced");
     }
     awaitReady(release);
     awaitEnd(pod -> pod.path("metadata").has("deletionTimestamp"));
@@ -109,7 +109,7 @@ record Workloads(Host host) {
         () ->
             host.pods(SERVICES).stream()
                 .filter(leaving)
-                .map(pod -> ObjectId.of(pod) + " still runs")
+                .map(pod -> ObjectId.of(pod) + " is still running")
                 .toList());
   }
 
@@ -142,7 +142,7 @@ record Workloads(Host host) {
     host.delete(TRIAL_POD);
     host.await(
         List.of(TRIAL_POD),
-        () -> host.get(TRIAL_POD).stream().map(pod -> TRIAL_POD + " still runs").toList());
+        () -> host.get(TRIAL_POD).stream().map(pod -> TRIAL_POD + " is still running").toList());
   }
 
   private static ObjectNode trialPod(ObjectNode deployment) {

@@ -32,7 +32,7 @@ final class CallbackListener implements AutoCloseable {
     } catch (IOException e) {
       throw new Failure(
           "The port " + port + " of 127.0.0.1 cannot be opened.",
-          "Stop the program that uses it, or choose another with --callback-port.");
+          "Stop the program that uses the port, or choose another port with --callback-port.");
     }
     server.createContext("/callback", this::answer);
     server.start();
@@ -53,7 +53,7 @@ final class CallbackListener implements AutoCloseable {
         returned.completeOnTimeout(Map.of(), PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     if (parameters.isEmpty()) {
       throw new Failure(
-          "No browser has finished the login within ten minutes.",
+          "The login was not completed in a browser within ten minutes.",
           "Run the command again. If your browser is on another computer, add --no-browser.");
     }
     return parameters;
@@ -78,7 +78,7 @@ final class CallbackListener implements AutoCloseable {
     byte[] text =
         (own
                 ? "You can close this tab. clusterctl shows the result in your terminal."
-                : "This is not the login that clusterctl is waiting for.")
+                : "This sign-in response does not belong to the clusterctl login command that is currently running.")
             .getBytes(UTF_8);
     try (exchange) {
       exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");

@@ -87,7 +87,7 @@ public record KubeconfigFile(Path path) {
       throw new Failure(
           "The kubeconfig %s has an entry \"%s\" that clusterctl did not write."
               .formatted(path, name),
-          "Remove or rename it, or specify another file with --kubeconfig.");
+          "Remove or rename the conflicting kubeconfig entry, or specify another file with --kubeconfig.");
     }
   }
 
@@ -172,7 +172,9 @@ public record KubeconfigFile(Path path) {
     } catch (FileAlreadyExistsException e) {
       throw new Failure(
           "Another program is changing the kubeconfig " + path + ".",
-          "Run the command again. If none is, delete " + lock + " first.");
+          "If no other program is changing the kubeconfig, delete the leftover lock file "
+              + lock
+              + ". Then run the command again.");
     } catch (IOException e) {
       throw new Failure(
           "The kubeconfig %s cannot be written: %s.".formatted(path, PlainWords.of(e)),
@@ -210,6 +212,6 @@ public record KubeconfigFile(Path path) {
   private Failure refuseFile() {
     return new Failure(
         "The file " + path + " cannot be read as a kubeconfig.",
-        "Correct it, or specify another file with --kubeconfig.");
+        "Correct the kubeconfig file, or specify another file with --kubeconfig.");
   }
 }

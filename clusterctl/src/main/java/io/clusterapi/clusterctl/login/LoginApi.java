@@ -38,7 +38,8 @@ public final class LoginApi {
     Untrusted(URI server, String cause) {
       super(
           "The certificate of %s is not trusted: %s.".formatted(server, cause),
-          "Check the URL, or get the CA from your administrator for --certificate-authority.");
+          "Check the URL, or get the CA certificate from your administrator and pass it with"
+              + " --certificate-authority.");
     }
   }
 
@@ -81,8 +82,9 @@ public final class LoginApi {
     Answer answer = send(HttpRequest.newBuilder(server.resolve("/auth/login")));
     if (answer.code() == 404 || (answer.code() < 400 && !answer.body().has("url"))) {
       throw new Failure(
-          server + " offers no login.",
-          "Check the URL. The management plane needs release 0.8 and the setting capi.oidc.issuer.");
+          server + " does not support clusterctl login.",
+          "Check the URL. The management plane must run release 0.8 or later, and capi.oidc.issuer"
+              + " must be set in its settings.");
     }
     return answer.require("read the login settings of " + server);
   }

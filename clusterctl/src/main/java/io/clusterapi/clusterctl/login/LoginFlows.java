@@ -32,7 +32,7 @@ public record LoginFlows(
     try (CallbackListener listener = new CallbackListener(port)) {
       JsonNode flow = startCodeFlow(listener.port());
       listener.expect(flow.path("state").asText());
-      say.accept("Sign in in your browser. If it does not open, go to this address:");
+      say.accept("Sign in with your browser. If it does not open, go to this address:");
       say.accept("  " + addressOf(flow));
       browser.accept(addressOf(flow));
       return finishCodeFlow(flow, listener.port(), listener.await());
@@ -70,7 +70,7 @@ public record LoginFlows(
         return answer.require("log in");
       }
     }
-    throw new Failure("The code has expired before it was confirmed.", "Run the command again.");
+    throw new Failure("The code expired before it was confirmed.", "Run the command again.");
   }
 
   private JsonNode withPastedAddress() {
@@ -81,12 +81,14 @@ public record LoginFlows(
       say.accept("Open this address on any device, and sign in:");
       say.accept("  " + addressOf(flow));
       String pasted =
-          ask.apply("The browser then fails to load a page of 127.0.0.1. Paste its address: ");
+          ask.apply(
+              "The browser is then redirected to a page at 127.0.0.1 that fails to load."
+                  + " Paste that page's address: ");
       Map<String, String> parameters =
           CallbackListener.parseQuery(pasted.replaceFirst("^[^?]*\\?", "").replaceFirst("#.*", ""));
       if (!flow.path("state").asText().equals(parameters.get("state"))) {
         throw new Failure(
-            "That is not the address at which this login has ended.",
+            "The pasted address is not the redirect address of this login.",
             "Run the command again, and paste the whole address that begins with http://127.0.0.1.");
       }
       return finishCodeFlow(flow, listener.port(), parameters);
@@ -104,7 +106,7 @@ public record LoginFlows(
       throw new Failure(
           "The identity provider rejected the login (%s)."
               .formatted(error.matches("[a-z_]{1,40}") ? error : "no reason given"),
-          "If you may use this management plane, ask its administrator to check"
+          "If you should have access to this management plane, ask its administrator to check"
               + " capi.oidc.cli-client-id and capi.oidc.cli-scopes.");
     }
     ObjectNode request =
@@ -119,7 +121,9 @@ public record LoginFlows(
   private static String addressOf(JsonNode flow) {
     String address = flow.path("url").asText();
     if (!address.matches("https?://\\p{Graph}+")) {
-      throw new Failure("The server has sent an invalid address for the login.", "Check the URL.");
+      throw new Failure(
+          "The server returned a sign-in address that is not a valid HTTP or HTTPS URL.",
+          "Check the URL.");
     }
     return address;
   }

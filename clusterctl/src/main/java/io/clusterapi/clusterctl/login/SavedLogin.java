@@ -126,6 +126,6 @@ public record SavedLogin(KubeconfigFile kubeconfig, String context, Path directo
   private Failure refuseDirectory(IOException cause) {
     return new Failure(
         "The directory %s cannot be changed: %s.".formatted(directory, PlainWords.of(cause)),
-        "Check its permissions, and run the command again.");
+        "Check the directory's permissions, and run the command again.");
   }
 }

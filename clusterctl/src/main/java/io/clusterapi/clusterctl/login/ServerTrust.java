@@ -69,7 +69,7 @@ public record ServerTrust(
         .orElseThrow(
             () ->
                 new LoginApi.Untrusted(
-                    server, "this computer does not know the CA that signed it"));
+                    server, "this computer does not trust the CA that signed the certificate"));
   }
 
   private static List<X509Certificate> parseOffered(String pem) {
@@ -85,7 +85,7 @@ public record ServerTrust(
     if (expected.isPresent()) {
       if (!expected.get().equals(found)) {
         throw new Failure(
-            "The CA of %s has the fingerprint %s, which is not that of --ca-fingerprint."
+            "The CA of %s has the fingerprint %s, which does not match --ca-fingerprint."
                 .formatted(server, found),
             "Someone may be intercepting the connection. Check the URL, and ask your administrator.");
       }
@@ -96,13 +96,15 @@ public record ServerTrust(
             .formatted(
                 server,
                 remembered.isPresent()
-                    ? "another CA than at your last login"
+                    ? "a different CA than at your last login"
                     : "a CA that this computer does not trust",
                 found);
     if (consent.isEmpty()
         || !consent
             .get()
-            .test(finding + "\nCompare it with your administrator's. Trust this CA? [y/N] ")) {
+            .test(
+                finding
+                    + "\nCompare it with the fingerprint from your administrator. Trust this CA? [y/N] ")) {
       throw new Failure(
           finding,
           "Get the fingerprint from your administrator, and pass it with --ca-fingerprint.");

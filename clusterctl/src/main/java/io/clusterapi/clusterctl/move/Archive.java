@@ -74,7 +74,8 @@ final class Archive implements Store {
     if (!Files.exists(file)) {
       throw new Failure(
           "There is no archive " + file + ".",
-          "Specify a directory written by this project's clusterctl move --to-directory.");
+          "Specify a directory written by clusterctl move --to-directory, using this clusterctl"
+              + " rather than upstream's.");
     }
     Archive archive = openFile(file, passphrase);
     if (archive.backup().isPresent()) {
@@ -248,7 +249,8 @@ final class Archive implements Store {
       long limit = Files.size(Path.of(zip.getName()));
       byte[] content = in.readNBytes((int) Math.min(limit, Integer.MAX_VALUE));
       if (in.read() >= 0) {
-        throw new IOException("the entry " + part + " is larger than the archive");
+        throw new IOException(
+            "the archive is damaged: its entry " + part + " is larger than the whole archive file");
       }
       return content;
     }
@@ -257,6 +259,6 @@ final class Archive implements Store {
   private static Failure damaged(Path file) {
     return new Failure(
         file + " is unreadable, damaged, or was written by a newer clusterctl.",
-        "Check its permissions, or use another copy of it.");
+        "Check the file's permissions, or use another copy of the file.");
   }
 }

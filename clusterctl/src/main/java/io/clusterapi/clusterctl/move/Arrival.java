@@ -114,8 +114,8 @@ final class Arrival {
       String found = target.identityNamespaces().get(entry.service());
       if (usesIdentityNamespace(entry) && !Objects.equals(wanted, found)) {
         problems.add(
-            ("%s has its Secret in the namespace %s.\nSet capi.%s.identity-namespace in the"
-                    + " target to that namespace; it is now %s.")
+            ("The source reads the Secret of %s from the namespace %s.\nSet capi.%s.identity-namespace"
+                    + " in the target to that namespace; it is now %s.")
                 .formatted(entry.key(), wanted, entry.service().id(), found));
       }
     }
@@ -185,7 +185,8 @@ final class Arrival {
         noteHold(entry);
       } else if (stage == Orders.Stage.BEGUN && isImport()) {
         notes.add(
-            "Warning: %s has already started, and will continue in the target."
+            ("Warning: the operation %s was already in progress when the backup was written, and will"
+                    + " continue in the target management plane.")
                 .formatted(entry.key()));
       }
     }
@@ -218,8 +219,8 @@ final class Arrival {
       if (entry.kind().equals("SnapshotStore")
           && content(source, entry).path("spec").has("folder")) {
         notes.add(
-            ("Warning: the files of %s stay on the source's disk.\nCopy them to the target's"
-                    + " snapshot directory, or it cannot restore them.")
+            ("Warning: the snapshot files of %s stay on the source's disk.\nCopy them to the target's"
+                    + " snapshot directory, or the target cannot restore them.")
                 .formatted(entry.key()));
       }
     }
@@ -231,9 +232,9 @@ final class Arrival {
         .forEach(
             entry ->
                 notes.add(
-                    ("Warning: each management plane's copy of %s sees only that plane's"
-                            + " clusters.\nAn empty stage blocks all later stages, and a"
-                            + " failure stops the rollout only in its own plane.")
+                    ("Warning: each management plane's copy of %s applies only to the clusters of that"
+                            + " management plane.\nAn empty stage blocks all later stages, and a failure stops the"
+                            + " rollout only in the management plane where it occurs.")
                         .formatted(entry.key())));
   }
 
@@ -310,8 +311,7 @@ final class Arrival {
     } else {
       problems.add(
           entry.key()
-              + " exists in the target with different content.\nMake the two equal, or delete"
-              + " the one that nothing uses.");
+              + " exists in the target with different content.\nMake both objects identical, or delete the unused one.");
     }
   }
 

@@ -76,7 +76,7 @@ final class Exported {
         .filter(standing -> !standing.message().isEmpty())
         .map(
             standing ->
-                "%s has %s on hold. Upstream Cluster API will start it immediately."
+                "%s is waiting to start %s. After the move, upstream Cluster API will start that change immediately."
                     .formatted(MovingObjects.key(object), standing.describeChange()));
   }
 
@@ -84,7 +84,9 @@ final class Exported {
     String key = MovingObjects.key(object);
     return switch (MovingObjects.kind(object)) {
       case "Cluster" ->
-          Optional.of("upstream does not protect %s from deletion.".formatted(key))
+          Optional.of(
+                  "upstream Cluster API has no deletion protection, so %s will no longer be protected."
+                      .formatted(key))
               .filter(loss -> Protection.isOn(object));
       case "EtcdSnapshot" ->
           Optional.of(
@@ -93,16 +95,18 @@ final class Exported {
       case "HelmChartProxy" ->
           Optional.of(
               key + " is not moved. Its Helm releases stay installed, but are no longer upgraded.");
-      case "DeletionRequest" -> Optional.of(key + " is canceled.");
+      case "DeletionRequest" -> Optional.of(key + " will be canceled.");
       case "CredentialRotation" ->
           Optional.of(
                   key
-                      + " would be left unfinished. Finish or undo it first: upstream cannot"
-                      + " add a control-plane Machine during a rotation.")
+                      + " is still in progress. Finish or undo the rotation before you move the cluster, because"
+                      + " upstream Cluster API cannot add a control-plane Machine during a rotation.")
               .filter(loss -> OperationObjects.isUnfinishedRotation(object));
       case "SnapshotStore", "EtcdRestore", "UpgradeCheck", "AccessGrant" -> Optional.empty();
       default ->
-          Optional.of(key + " no longer applies to the moved clusters.")
+          Optional.of(
+                  key
+                      + " will have no effect on the moved clusters, because upstream Cluster API does not have this kind.")
               .filter(loss -> OperationKinds.contains(MovingObjects.kind(object)));
     };
   }

@@ -34,15 +34,16 @@ final class Fitness {
       if (!fit.contains(infrastructure)) {
         objects.refuse(
             cluster,
-            ("has spec.infrastructureRef.kind \"%s\".\nOnly %s can move from or to upstream. Use"
-                    + " --cluster to select only other clusters.")
+            ("has spec.infrastructureRef.kind \"%s\".\nOnly %s can be moved from or to upstream Cluster API."
+                    + " Use --cluster to select only other clusters.")
                 .formatted(infrastructure, String.join(", ", fit)));
       }
       String controlPlane = cluster.at("/spec/controlPlaneRef/kind").asText("KubeadmControlPlane");
       if (!controlPlane.equals("KubeadmControlPlane")) {
         objects.refuse(
             cluster,
-            "has spec.controlPlaneRef.kind %s.\nOnly a KubeadmControlPlane can move from or to upstream."
+            ("has spec.controlPlaneRef.kind %s.\nOnly a KubeadmControlPlane can be moved from or to"
+                    + " upstream Cluster API.")
                 .formatted(controlPlane));
       }
     }
@@ -52,7 +53,7 @@ final class Fitness {
             pool ->
                 objects.refuse(
                     pool,
-                    "is a pool, and pools cannot move from or to upstream.\nReplace it with a"
+                    "is a pool, and pools cannot be moved from or to upstream Cluster API.\nReplace it with a"
                         + " MachineDeployment first."));
     for (String user :
         List.of("Machine", "MachineDeployment", "MachineSet", "KubeadmControlPlane")) {
@@ -101,7 +102,8 @@ final class Fitness {
           && objects.referredTo(cluster, "/spec/" + field).isEmpty()) {
         objects.refuse(
             cluster,
-            "has a spec.%s whose object is missing.\nRestore that object.".formatted(field));
+            "has a spec.%s that refers to a missing object.\nRestore that object."
+                .formatted(field));
       }
     }
     if (!cluster.at("/status/initialization/controlPlaneInitialized").asBoolean()) {
@@ -138,7 +140,8 @@ final class Fitness {
         .isEmpty()) {
       objects.refuse(
           cluster,
-          "lacks Secret %s with %s.\nRestore it: the machines trust it, so no new one can replace it."
+          ("lacks Secret %s with %s.\nRestore that Secret: the existing machines trust its keys, so"
+                  + " new keys cannot replace them.")
               .formatted(secret, String.join(" and ", keys)));
     }
   }
@@ -165,7 +168,8 @@ final class Fitness {
     } else if (!hosted) {
       objects.refuse(
           machine,
-          "has no infrastructure machine with its spec.providerID and its cluster's label.\nRestore that object, or delete the Machine.");
+          "has no infrastructure machine with a matching spec.providerID and cluster"
+              + " label.\nRestore that object, or delete the Machine.");
     } else if (isFalse(machine, "HealthCheckSucceeded")
         || machine.at("/metadata/annotations").has("cluster.x-k8s.io/remediate-machine")) {
       objects.refuse(machine, "is unhealthy, and would be replaced.\nWait for its replacement.");

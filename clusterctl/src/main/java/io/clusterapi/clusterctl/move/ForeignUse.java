@@ -38,8 +38,8 @@ final class ForeignUse {
     return kindByCluster.entrySet().stream()
         .map(
             found ->
-                ("%s uses %s, a kind of a foreign provider.\nIts objects are in the host cluster"
-                        + " and cannot move. Choose other clusters with --cluster.")
+                ("%s uses %s, a kind of a foreign (third-party) provider.\nThat provider's objects are"
+                        + " stored in the host cluster and cannot be moved. Choose other clusters with --cluster.")
                     .formatted(found.getKey(), found.getValue()))
         .toList();
   }

@@ -47,7 +47,8 @@ final class GlobalPools {
               .toList();
       if (!staying.isEmpty()) {
         problems.add(
-            "%s also has addresses in %s.\nMove all its namespaces together, with --all-namespaces."
+            ("%s has also allocated addresses in namespaces that are not being moved: %s.\nMove all"
+                    + " namespaces that use the pool together, with --all-namespaces.")
                 .formatted(pool.key(), String.join(", ", staying)));
       }
       if (!paused.contains(pool.key())) {

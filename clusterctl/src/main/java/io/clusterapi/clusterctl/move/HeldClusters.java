@@ -19,11 +19,11 @@ public final class HeldClusters {
   private static final int MOST_REASONS = 20;
 
   private static final String ADOPT_LATER =
-      "To adopt an instance that has joined its cluster in the meantime, run the same restore"
-          + " again.";
+      "If an instance's Node has joined its cluster since the restore, run the same restore"
+          + " command again so that the management plane adopts the instance.";
   private static final String OF_ANOTHER_PLANE =
-      "A cluster that exists only in the cloud may belong to another management plane. If so,"
-          + " do not touch its instances.";
+      "A cluster that has cloud resources but no objects in this management plane may belong"
+          + " to another management plane. If so, do not change or delete its instances.";
 
   private final Plane plane;
   private final Consumer<String> out;
@@ -57,7 +57,9 @@ public final class HeldClusters {
     }
     if (!unknown.isEmpty()) {
       out.accept(OF_ANOTHER_PLANE);
-      out.accept("If nobody will apply its manifests to this management plane, release it:");
+      out.accept(
+          "If you do not want this management plane to manage a cluster that it has no objects"
+              + " for, remove the cluster from the list of held clusters:");
       unknown.forEach(
           one -> out.accept("  clusterctl restore --release %s --force".formatted(one)));
     }
@@ -75,7 +77,7 @@ public final class HeldClusters {
     for (ClusterName cluster : clusters) {
       if (!held.contains(cluster)) {
         throw new Failure(
-            cluster + " is not held.", "Write the name as clusterctl restore --status shows it.");
+            cluster + " is not held.", "Specify the name as clusterctl restore --status shows it.");
       }
     }
     if (!force) {
@@ -114,8 +116,8 @@ public final class HeldClusters {
       List<String> instances = forecast.findInitializedInstances(cluster);
       if (!instances.isEmpty()) {
         throw new Failure(
-            ("The stored state of %s is older than its first control plane instance. A release"
-                    + " would run kubeadm init again, beside these instances:\n- %s")
+            ("The stored state of %s is older than its first control plane instance."
+                    + " Releasing the hold would run kubeadm init again, although these instances already exist:\n- %s")
                 .formatted(cluster, String.join("\n- ", instances)),
             "Nothing was released, and --force does not change that. Use a newer backup, or delete"
                 + " these instances to create the cluster again.\n"
@@ -128,7 +130,7 @@ public final class HeldClusters {
     for (ClusterName cluster : clusters) {
       List<Difference> deletions = forecast.findDeletions(cluster);
       if (!deletions.isEmpty()) {
-        out.accept("The release of " + cluster + " deletes or replaces these Machines:");
+        out.accept("Releasing the hold on " + cluster + " deletes or replaces these Machines:");
         deletions.forEach(one -> out.accept("  " + one.text()));
       }
     }

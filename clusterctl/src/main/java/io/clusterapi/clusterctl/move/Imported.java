@@ -149,7 +149,7 @@ final class Imported implements Store {
   private static String explainVersion(ObjectNode object) {
     try {
       Conversion.toStorage(object);
-      return "it has " + object.path("apiVersion").asText();
+      return "its apiVersion is " + object.path("apiVersion").asText();
     } catch (ConversionRefused e) {
       return e.getMessage();
     }

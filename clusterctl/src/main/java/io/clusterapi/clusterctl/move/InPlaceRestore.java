@@ -61,7 +61,10 @@ public final class InPlaceRestore {
     }
     finding.ifPresent(
         text -> {
-          out.accept("All clusters are held, because the database went back: " + text + ".");
+          out.accept(
+              "All clusters are held (not reconciled), because the database went back to an earlier state: "
+                  + text
+                  + ".");
           out.accept("Apply your latest manifests, then run " + DatabaseState.COMMAND + ".");
         });
     return finding.isPresent();
@@ -78,18 +81,23 @@ public final class InPlaceRestore {
     }
     try {
       if (finding.isPresent()) {
-        out.accept("The database went back: " + finding.get() + ".");
+        out.accept("The database went back to an earlier state: " + finding.get() + ".");
       } else {
-        out.accept("Holding all clusters. Each service exits, and must be restarted");
+        out.accept(
+            "Holding all clusters, which stops their reconciliation."
+                + " Each service now exits; restart any service that does not restart automatically");
         take(Step.Hold, Phase.Held);
       }
-      out.accept("Replacing the records of the lost changes in Kafka");
+      out.accept("Replacing the Kafka records that describe changes the database has lost");
       take(Step.Rebuild, Phase.Rebuilding);
       republish();
       Plane plane = Plane.at(api, timeout);
       compare(plane);
       take(Step.Resume, Phase.None);
-      out.accept("Restored. " + plane.name() + " manages the clusters that are not held.");
+      out.accept(
+          "Restored. "
+              + plane.name()
+              + " manages the clusters again, except for any that are held (not reconciled).");
       new YoungerHosts(plane, SOURCE, out).adopt();
     } catch (Failure failure) {
       throw new Failure(
@@ -102,8 +110,11 @@ public final class InPlaceRestore {
     if (plane.backups(Owner.CLUSTER).held().isEmpty()
         && plane.open().filter(Move::adopts).isEmpty()) {
       throw new Failure(
-          "No service has found that the database went back, and no cluster is held.",
-          "If Kafka went back too, add --force to hold and compare all clusters.");
+          "There is nothing to recover: no service has detected that the database went back to an"
+              + " earlier state, and no cluster is held.",
+          "The services cannot detect data loss in the database if Kafka also lost its latest data."
+              + " In that case, add --force to stop reconciling all clusters and compare them with their"
+              + " cloud resources.");
     }
     new YoungerHosts(plane, SOURCE, out).adopt();
   }
@@ -136,7 +147,8 @@ public final class InPlaceRestore {
     Optional<Move> open = plane.open();
     if (open.filter(move -> !move.adopts()).isPresent()) {
       throw new Failure(
-          "The database went back into %s. Finish that first, or run clusterctl move --abort."
+          ("The database went back to a state in which %s is unfinished."
+                  + " Finish that move first, or run clusterctl move --abort.")
               .formatted(open.get().title()),
           "");
     }
@@ -184,8 +196,8 @@ public final class InPlaceRestore {
     } catch (ApiFailure failure) {
       if (failure.code() == 404) {
         throw new Failure(
-            "This management plane is too old to restore in place.",
-            "See clusterctl upgrade plan.");
+            "This release of the management plane does not support --in-place.",
+            "To upgrade the management plane, start with clusterctl upgrade plan.");
       }
       throw failure;
     }

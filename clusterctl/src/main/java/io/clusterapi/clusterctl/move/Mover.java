@@ -132,7 +132,7 @@ public final class Mover {
                           move.clusters().isEmpty()
                               ? "without --cluster"
                               : String.join(", ", move.clusters())),
-                  "Run that command again, or with --abort.");
+                  "Repeat the original clusterctl move command to finish the move, or add --abort to roll it back.");
             });
     return open;
   }
@@ -142,8 +142,10 @@ public final class Mover {
     Move incoming = incoming(source, target, begun);
     if (outgoing.phase() == Phase.COMMITTED && incoming.phase() != Phase.COMMITTED) {
       throw new Failure(
-          target.name() + " has taken over the clusters, but its database has no record of that.",
-          "Restore the newest state of that database.");
+          "The source has recorded that "
+              + target.name()
+              + " took over the clusters, but the target's database has no record of the takeover.",
+          "Restore the target's database to its most recent state.");
     }
     if (!incoming.phase().decided()) {
       copy(source, target, incoming, stop(source, outgoing, true));
@@ -174,7 +176,7 @@ public final class Mover {
     if (written
         && (open.isEmpty() || !Archive.open(directory, passphrase).id().equals(open.get().id()))) {
       throw new Failure(
-          file + " exists. It may be the only copy of its clusters.",
+          file + " already exists, and may be the only copy of the clusters in it.",
           "Specify another directory with --to-directory.");
     }
     if (open.isEmpty()) {
@@ -200,7 +202,8 @@ public final class Mover {
                   out.accept(
                       decided.givesUp()
                           ? "These clusters are unmanaged until you run move --from-directory."
-                          : "The source still manages these clusters. Restore them only if it is lost.");
+                          : "The source management plane still manages these clusters."
+                              + " Import this backup only if that management plane is lost.");
                 },
                 () -> abort(source, Optional.empty())));
   }
@@ -265,15 +268,17 @@ public final class Mover {
           target.orElseThrow(
               () ->
                   new Failure(
-                      "Only " + open.peerName() + " knows whether it has taken over the clusters.",
-                      "Specify its kubeconfig with --to-kubeconfig."));
+                      "To abort the move, clusterctl must first check whether the target, "
+                          + open.peerName()
+                          + ", has already taken over the clusters.",
+                      "Specify the target's kubeconfig with --to-kubeconfig."));
       move =
           plane.advance(move, asked.advance(incoming(plane, asked, move), Phase.ABORTED).phase());
     }
     if (move.phase() == Phase.COMMITTED) {
       throw new Failure(
           "It is too late to abort " + move.title() + ".",
-          "Finish it: run the command without --abort. Then move the clusters back.");
+          "Run the command without --abort to finish the move. Then move the clusters back.");
     }
     return move;
   }
@@ -356,7 +361,7 @@ public final class Mover {
               throw new Failure(
                   "%s has not finished %s (namespace %s)."
                       .formatted(plane.name(), move.title(), String.join(", ", move.namespaces())),
-                  "Run that command again, or with --abort.");
+                  "Repeat the original clusterctl move command to finish the move, or add --abort to roll it back.");
             });
     return open;
   }

@@ -114,8 +114,9 @@ public final class Plane implements Store {
       }
     }
     throw new Failure(
-        api.server() + " has no management plane that can move clusters.",
-        "Install one with clusterctl init, or upgrade it with clusterctl upgrade apply.");
+        api.server() + " has no management plane, or has one that is too old to move clusters.",
+        "Install a management plane with clusterctl init, or upgrade the existing one with"
+            + " clusterctl upgrade apply.");
   }
 
   /** Creates a missing namespace through the ordinary API, since a host cluster may own it. */
@@ -268,7 +269,8 @@ public final class Plane implements Store {
           Refusal.ifAny(
               List.of(
                   at(page.get(0).service())
-                      + " cannot take over upstream's clusters.\nUpgrade it with clusterctl upgrade apply."));
+                      + " does not support importing clusters from upstream Cluster API.\nUpgrade it with"
+                      + " clusterctl upgrade apply."));
         }
         throw failure;
       }
@@ -334,7 +336,8 @@ public final class Plane implements Store {
 
   private MoveParticipant service(Owner owner) {
     if (!runs(owner)) {
-      throw new Failure("There is no " + at(owner) + ".", "Start it and run the command again.");
+      throw new Failure(
+          "There is no " + at(owner) + ".", "Start the missing service and run the command again.");
     }
     return services.get(owner);
   }

@@ -31,7 +31,8 @@ public final class PlaneBackup {
       String passphrase,
       Instant now) {
     if (Files.exists(file)) {
-      throw new Failure(file + " exists. A backup never replaces a file.", "Specify a new file.");
+      throw new Failure(
+          file + " already exists. A backup never overwrites a file.", "Specify a new file.");
     }
     Map<Owner, BackupParticipant> services = new LinkedHashMap<>();
     plane.owners().forEach(owner -> services.put(owner, plane.backups(owner)));

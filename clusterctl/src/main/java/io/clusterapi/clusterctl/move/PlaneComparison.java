@@ -238,7 +238,11 @@ final class PlaneComparison {
       }
     }
     if (!observed && clusters.contains(cluster)) {
-      add(cluster, Type.UNCHECKED, "no built-in provider observes its infrastructure");
+      add(
+          cluster,
+          Type.UNCHECKED,
+          "the cluster's infrastructure was not compared with the cloud, because no built-in"
+              + " provider manages it");
     }
   }
 

@@ -97,7 +97,10 @@ public final class PlaneRestore {
     Move move = target.find(archive.id()).orElseGet(() -> begin(target, declare));
     if (move.phase().decided()) {
       throw new Failure(
-          "The restore of this backup on %s has ended.".formatted(target.name()), START_EMPTY);
+          ("This backup cannot be used for a recovery drill on %s, because a restore of the same"
+                  + " backup was already completed or aborted there.")
+              .formatted(target.name()),
+          START_EMPTY);
     }
     copy(target, move);
     out.accept("Comparing the objects with the cloud resources");
@@ -110,8 +113,11 @@ public final class PlaneRestore {
     if (found.isEmpty()) {
       out.accept("All clusters match their cloud resources.");
     }
-    out.accept("The drill changed no cluster and no cloud, and nothing is reconciled here.");
-    out.accept("This management plane has the clusters' keys, so remove it when you are done.");
+    out.accept(
+        "The drill changed no cluster or cloud resource, and this management plane reconciles nothing.");
+    out.accept(
+        "This management plane now contains the clusters' credentials, so remove the management"
+            + " plane when you have finished the drill.");
     return !found.isEmpty();
   }
 
@@ -157,7 +163,7 @@ public final class PlaneRestore {
       if (target.await(
           owner, "read Kafka", service -> service.hasRecords(archive.plan().namespaces()))) {
         throw new Failure(
-            "The Kafka of %s is not empty: it has records of the backup's namespaces."
+            "The Kafka topics of %s are not empty: they contain records for namespaces that are in the backup."
                 .formatted(target.name()),
             START_EMPTY);
       }
@@ -186,7 +192,10 @@ public final class PlaneRestore {
       target.backups(owner).collect(move.id(), backup.uncollected().getOrDefault(owner, List.of()));
     }
     target.finish(move, List::of);
-    out.accept("Restored. " + target.name() + " manages the clusters that are not held.");
+    out.accept(
+        "Restored. "
+            + target.name()
+            + " manages the clusters, except for any that are held (not reconciled).");
   }
 
   /** In a host cluster, the services store the restored Secrets, and kubectl does not show them. */
@@ -207,8 +216,11 @@ public final class PlaneRestore {
             .toList();
     Set<MoveEntry> shown = target.hostObjectsNamedLike(ofUsers).keySet();
     if (shown.size() < ofUsers.size()) {
-      out.accept("The services have these objects, but the host cluster lacks them.");
-      out.accept("Create them there again, so that you can read and change them:");
+      out.accept(
+          "These objects were restored to the management plane's database, but are missing from"
+              + " the Kubernetes cluster that runs the management plane.");
+      out.accept(
+          "Create the following objects again in the Kubernetes cluster, so that you can read and change them:");
       ofUsers.stream()
           .filter(entry -> !shown.contains(entry))
           .forEach(entry -> out.accept("  " + entry.key()));

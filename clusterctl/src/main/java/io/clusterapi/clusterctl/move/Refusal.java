@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 final class Refusal extends Failure {
   private static final long serialVersionUID = 1L;
   private static final int MOST_SHOWN = 20;
-  private static final String HEADING = "The clusters cannot move:";
+  private static final String HEADING = "The clusters cannot be moved:";
 
   private final String problems;
 

@@ -96,7 +96,7 @@ record RemoteService(ApiClient api, Owner service, Patience patience) implements
           public RuntimeException tooOld() {
             return new Failure(
                 "%s at %s does not support backups.".formatted(service.service(), api.server()),
-                "Upgrade it with clusterctl upgrade apply.");
+                "Upgrade the management plane with clusterctl upgrade apply.");
           }
         });
   }

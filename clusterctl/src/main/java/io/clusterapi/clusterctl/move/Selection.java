@@ -217,7 +217,7 @@ final class Selection {
       if (!isShareable(object)) {
         problems.add(
             key(object)
-                + " is needed, but does not belong only to the selected clusters.\nChoose all"
+                + " is needed by the selected clusters, but does not belong only to them.\nSelect all"
                 + " clusters that refer to it, or wait until its Cluster owns it.");
       } else if (kind(object).endsWith("IPPool")) {
         checkPool(object, problems);
@@ -238,8 +238,8 @@ final class Selection {
         .ifPresent(
             address ->
                 problems.add(
-                    ("%s also has %s, which would stay in the source.\nMove all clusters of the"
-                            + " pool together.")
+                    ("%s has also allocated %s, which would stay in the source.\nMove all clusters that use"
+                            + " the pool together.")
                         .formatted(key(pool), key(address))));
     if (!pool.at("/metadata/annotations").has(PAUSED)) {
       problems.add(

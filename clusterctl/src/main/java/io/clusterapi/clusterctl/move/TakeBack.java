@@ -30,8 +30,10 @@ public final class TakeBack {
     for (HeldCluster one : plane.backups(Owner.CLUSTER).held()) {
       if (one.managedElsewhere() && clusters.contains(one.cluster())) {
         throw new Failure(
-            "Another management plane manages %s. Nothing was released.".formatted(one.cluster()),
-            "To manage it here again, run clusterctl restore --take-back " + one.cluster());
+            "Another management plane manages the cluster %s, so no cluster was released from its hold."
+                .formatted(one.cluster()),
+            "To manage the cluster from this management plane again, run clusterctl restore --take-back "
+                + one.cluster());
       }
     }
   }
@@ -43,7 +45,7 @@ public final class TakeBack {
       if (!held.contains(cluster) || cluster.namespace().equals(ClusterName.ANY)) {
         throw new Failure(
             cluster + " is not a held Cluster.",
-            "Write the name as NAMESPACE/NAME. To list them, run clusterctl restore --status.");
+            "Specify the name as NAMESPACE/NAME. To list the held clusters, run clusterctl restore --status.");
       }
     }
     if (plane.open().filter(Move::adopts).isEmpty()) {
@@ -73,7 +75,8 @@ public final class TakeBack {
         plane.finish(plane.advance(move, Move.Phase.ABORTED), List::of);
         throw new Failure(
             failure.getMessage(),
-            "Nothing was taken back. On release 0.7, use clusterctl restore --release.");
+            "No cluster was taken back from the other management plane."
+                + " If this management plane runs release 0.7, use clusterctl restore --release instead.");
       }
       move = plane.advance(move, Move.Phase.COMMITTED);
     }

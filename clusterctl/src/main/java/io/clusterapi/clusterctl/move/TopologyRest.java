@@ -56,7 +56,9 @@ final class TopologyRest implements StoredObjects {
                               + " ClusterClass.")
                           .formatted(change.describe())));
     } catch (ProposalRefused | AdmissionRefused refused) {
-      objects.refuse(cluster, "cannot be planned from its ClusterClass: " + refused.getMessage());
+      objects.refuse(
+          cluster,
+          "cannot be checked, because applying its ClusterClass fails: " + refused.getMessage());
     }
   }
 

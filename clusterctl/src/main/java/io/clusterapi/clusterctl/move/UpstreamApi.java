@@ -115,7 +115,7 @@ final class UpstreamApi extends Upstream {
             () ->
                 new Failure(
                     "%s does not serve the kind %s.".formatted(id(), kind(object)),
-                    "Install upstream's provider of that kind there."));
+                    "Install the upstream provider that defines the missing kind in the upstream management cluster."));
   }
 
   private Optional<ObjectNode> get(JsonNode like) {
@@ -136,7 +136,7 @@ final class UpstreamApi extends Upstream {
             .orElseThrow(
                 () ->
                     new Failure(
-                        id() + " serves no Clusters.",
+                        id() + " does not serve the kind Cluster.",
                         "Specify the kubeconfig of a cluster that runs upstream's Cluster API.")),
         List.of());
   }
@@ -182,7 +182,8 @@ final class UpstreamApi extends Upstream {
               layout ->
                   layout.companions().containsKey(kind(object)) && !layout.isDetached(object))) {
         return Optional.of(
-            "upstream to detach %s from its resource in the cloud".formatted(key(object)));
+            "upstream Cluster API to mark %s so that deleting the object keeps its cloud resource"
+                .formatted(key(object)));
       }
     }
     return Optional.empty();
@@ -330,8 +331,8 @@ final class UpstreamApi extends Upstream {
       } else if (get(object).filter(there -> !mayShare(object, there)).isPresent()) {
         objects.refuse(
             object,
-            "already exists in upstream as a different object.\nMake the two equal, or delete"
-                + " the one that nothing uses.");
+            "already exists in upstream as a different object.\nMake both objects identical, or"
+                + " delete the unused one.");
       }
     }
     Refusal.ifAny(objects.problems());

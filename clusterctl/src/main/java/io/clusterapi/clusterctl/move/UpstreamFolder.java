@@ -71,7 +71,7 @@ final class UpstreamFolder extends Upstream {
           || files.stream().mapToLong(file -> file.toFile().length()).sum() > MOST_BYTES) {
         throw new Failure(
             "%s has more than %d files or %d MiB.".formatted(folder, MOST_FILES, MOST_BYTES >> 20),
-            "Write one directory for each namespace.");
+            "Export each namespace to a separate directory.");
       }
       return files;
     } catch (IOException e) {
@@ -189,12 +189,13 @@ final class UpstreamFolder extends Upstream {
   List<String> advise(boolean left) {
     return left
         ? List.of(
-            "Upstream resumes its clusters after it has written the directory. If it still"
-                + " runs, pause them there now, and never delete them there.")
+            "Upstream's clusterctl move --to-directory leaves the original clusters unpaused."
+                + " If the upstream management cluster is still running, pause the clusters there now, and"
+                + " never delete them there.")
         : List.of(
             "These clusters are unmanaged until upstream's clusterctl runs move --from-directory "
                 + folder
                 + ".",
-            "The directory contains the clusters' credentials unencrypted.");
+            "The directory contains the clusters' credentials in unencrypted form.");
   }
 }

@@ -60,7 +60,8 @@ public final class UpstreamMover {
       stage(move, first);
       decide(move, Phase.ABORTED);
       out.accept(
-          "This was a dry run. Upstream and the clouds were only read, and the target has removed its copies.");
+          "This was a dry run. Nothing was changed in upstream Cluster API or in the clouds, and"
+              + " the temporary copies of the objects were removed from this management plane.");
       return;
     }
     Mover.announcePause(out);
@@ -86,7 +87,8 @@ public final class UpstreamMover {
             .filter(Finding::refuses)
             .map(finding -> finding.object() + " " + finding.text())
             .toList());
-    out.accept("The management plane would not create, replace or delete anything.");
+    out.accept(
+        "The check found nothing that the management plane would create, replace or delete after the move.");
   }
 
   /** Hands clusters to upstream; the arguments are those of {@link #takeOver}. */
@@ -136,7 +138,7 @@ public final class UpstreamMover {
       throw new Failure(
           "It is too late to abort the move %s %s."
               .formatted(side == Side.TARGET ? "from" : "to", upstream.id()),
-          "Finish it: run the command without --abort. Then move the clusters back.");
+          "Run the command without --abort to finish the move. Then move the clusters back.");
     }
     boolean any = open.isPresent() || !marked(side, false).isEmpty();
     giveUp(side);
@@ -240,7 +242,8 @@ public final class UpstreamMover {
             .filter(chosen::contains)
             .map(
                 cluster ->
-                    "Cluster %s has the annotation %s of another move.\nRun that command again, or with --abort."
+                    ("Cluster %s has the annotation %s from another move.\nRun that move's command again to"
+                            + " finish it, or add --abort to roll it back.")
                         .formatted(cluster, Mark.ANNOTATION))
             .toList());
   }

@@ -178,7 +178,7 @@ final class YoungerHosts {
                 out.accept(
                     "%s adopts Machine %s, which runs %s"
                         .formatted(head, host.name(), host.node().kubeletVersion())));
-    adoption.deleted().forEach(name -> out.accept(head + " drops Machine " + name));
+    adoption.deleted().forEach(name -> out.accept(head + " removes Machine " + name));
     adoption.refusals().forEach(why -> out.accept(head + " cannot adopt " + why));
   }
 }

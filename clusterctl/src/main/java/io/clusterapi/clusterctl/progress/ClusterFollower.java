@@ -106,7 +106,9 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
         what,
         wait.filter(found -> found.need() != Need.Nothing)
             .map(found -> String.join("\n", WaitText.of(found)))
-            .orElse("See why: clusterctl describe cluster %s -n %s".formatted(name, namespace)));
+            .orElse(
+                "To see why, run: clusterctl describe cluster %s -n %s"
+                    .formatted(name, namespace)));
   }
 
   /** Makes a change to the cluster as it is now, and repeats it after a conflict or an outage. */

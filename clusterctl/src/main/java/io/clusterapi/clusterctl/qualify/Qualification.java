@@ -183,9 +183,10 @@ public final class Qualification {
     }
     if (found.resources().size() < machines) {
       throw new Failure(
-          "The search of the cloud did not find all of the %d running Machines."
+          ("The search for cloud resources is incomplete: it found fewer instances than the"
+                  + " cluster's %d running Machines. It may therefore also miss leftover resources.")
               .formatted(machines),
-          "Look for leftovers in the cloud's console afterwards.");
+          "After the test, look for leftover resources in the cloud's console.");
     }
     return Verdict.PASSED;
   }
@@ -214,7 +215,7 @@ public final class Qualification {
     CloudInventory found = search(one -> one.judgeLeftovers() == Verdict.PASSED);
     found.resources().forEach(resource -> report.log("Left over: " + resource));
     if (!found.resources().isEmpty()) {
-      report.log("They may cost money. Delete them with the cloud's own tools.");
+      report.log("These resources may cost money. Delete them with the cloud's own tools.");
     }
     return found.judgeLeftovers();
   }

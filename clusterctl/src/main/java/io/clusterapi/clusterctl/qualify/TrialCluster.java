@@ -119,6 +119,10 @@ record TrialCluster(TrialManifest manifest, ClusterFollower follower, Consumer<S
     return MachineGroup.of(cluster).stream()
         .filter(group -> !group.isControlPlane() && group.replicas() > 0)
         .findFirst()
-        .orElseThrow(() -> new Failure("Somebody has removed the cluster's workers.", ""));
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "The test cluster no longer has any workers: they were removed outside this test.",
+                    ""));
   }
 }

@@ -39,11 +39,11 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
     if (!manifest.ofKind("Cluster").map(MovingObjects::name).toList().equals(List.of(name))) {
       throw new Failure(
           "The template must have exactly one Cluster, named ${CLUSTER_NAME}.",
-          "Correct the file of --from.");
+          "Correct the file that --from specifies.");
     }
     if (manifest.controlPlaneMachines() == 0 || manifest.workers() == 0) {
       throw new Failure(
-          "A qualification needs a KubeadmControlPlane and a MachineDeployment with at least one Machine each.",
+          "The test cluster needs a KubeadmControlPlane and a MachineDeployment with at least one Machine each.",
           "Choose another --flavor or --worker-machine-count.");
     }
     return manifest;
@@ -104,7 +104,7 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
   public List<String> describe(ApiClient api) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "This creates the cluster %s/%s with Kubernetes %s, through %s:"
+        "This creates the cluster %s/%s with Kubernetes %s, through the management API at %s:"
             .formatted(namespace, name, version(), api.server()));
     objects.forEach(
         object ->
@@ -115,7 +115,8 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
                         ? " (exists, and is used as it is)"
                         : "")));
     lines.add(
-        "Machines: %d for the control plane and %d for workers. At times, each group has one more."
+        ("Machines: %d for the control plane and %d for workers."
+                + " During the tests, the control plane and the workers each temporarily have one extra Machine.")
             .formatted(controlPlaneMachines(), workers()));
     return lines;
   }

@@ -66,10 +66,10 @@ public record FleetPlan(
         (cluster, why) ->
             lines.add(
                 0,
-                "Cluster %s cannot be planned in full: %s"
+                "The plan for Cluster %s is incomplete: %s"
                     .formatted(cluster, why.replace('\n', ' '))));
     if (!ungoverned.isEmpty()) {
-      lines.add(0, "No policy governs " + name(ungoverned, most) + ".");
+      lines.add(0, "No RolloutPolicy applies to " + name(ungoverned, most) + ".");
     }
     if (!steps.isEmpty()) {
       lines.add(0, "To change: " + amount(steps) + ".");

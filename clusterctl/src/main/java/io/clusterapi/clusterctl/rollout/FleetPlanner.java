@@ -122,10 +122,10 @@ final class FleetPlanner {
         policies.containsKey(own.policy()) ? own.under(policies.get(own.policy())) : own;
     List<String> obstacles = new ArrayList<>();
     if (Conditions.isTrue(Conditions.read(cluster), "Paused")) {
-      obstacles.add("resume of the Cluster");
+      obstacles.add("unpausing the Cluster");
     }
     if (proposed.isEmpty() && own.state() == Standing.State.Blocked) {
-      obstacles.add("a clean pre-flight");
+      obstacles.add("passing pre-flight checks");
     }
     if (proposed.isEmpty() && own.hasBegun() && standing.state() == Standing.State.Failed) {
       obstacles.add("a fix, a revert or a skip");

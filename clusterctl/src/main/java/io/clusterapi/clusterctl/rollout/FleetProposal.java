@@ -296,7 +296,8 @@ public final class FleetProposal {
     try {
       return Admission.admit(kind, manifest, Optional.empty(), FieldValidation.STRICT).object();
     } catch (AdmissionRefused refused) {
-      throw new Failure(refused.getMessage() + ".", "Correct it and run the command again.");
+      throw new Failure(
+          refused.getMessage() + ".", "Correct the manifest and run the command again.");
     }
   }
 }

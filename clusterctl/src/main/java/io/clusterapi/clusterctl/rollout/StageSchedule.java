@@ -60,7 +60,7 @@ final class StageSchedule {
   List<FleetPlan.Step> plan(Map<String, List<Member>> members) {
     if (Fleet.stages(policy).stream()
         .anyMatch(stage -> RolloutPolicyStatus.Phase.Failed.name().equals(stage.phase))) {
-      acts.add("end of the stop");
+      acts.add("recovery from the failure");
     }
     policy
         .getSpec()

@@ -193,7 +193,7 @@ public final class StatusText {
                   cluster ->
                       Stream.of(
                           "To investigate:         clusterctl describe cluster " + cluster,
-                          "To continue without it: clusterctl rollout skip " + cluster))
+                          "To skip the cluster:    clusterctl rollout skip " + cluster))
               .toList();
       case Complete, InProgress -> List.of();
     };

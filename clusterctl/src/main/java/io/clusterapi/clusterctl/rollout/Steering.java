@@ -79,12 +79,12 @@ public record Steering(ApiClient api, String namespace) {
             .orElseThrow(
                 () ->
                     new Failure(
-                        subject + " has nothing to approve.",
-                        "See what it waits for with clusterctl rollout status."));
+                        subject + " has no pending change to approve.",
+                        "To see what the stage is waiting for, run clusterctl rollout status."));
     if (!seen.isEmpty() && !seen.equals(stage.changeToApprove)) {
       throw new Failure(
           "%s has the pending change %s, not %s.".formatted(subject, stage.changeToApprove, seen),
-          "Review it with clusterctl rollout plan, then approve it.");
+          "Review the pending change with clusterctl rollout plan, then approve it.");
     }
     annotate(name, RolloutControls.APPROVE + stageName, any -> stage.changeToApprove);
     return "%s is approved: change %s.".formatted(subject, stage.changeToApprove);
@@ -106,7 +106,7 @@ public record Steering(ApiClient api, String namespace) {
         .formatted(
             cluster.policy(),
             cluster.cluster(),
-            lasts ? "you run this with --undo" : "its next change");
+            lasts ? "you run this command with --undo" : "the cluster's next change");
   }
 
   public String include(Standing cluster) {
@@ -131,24 +131,25 @@ public record Steering(ApiClient api, String namespace) {
     if (cluster.message().isEmpty() && !deferred) {
       throw cluster.deferred().isEmpty()
           ? new Failure(
-              "Cluster %s has no held change.".formatted(cluster.cluster()),
+              "Cluster %s has no pending change to release.".formatted(cluster.cluster()),
               "Apply the change first.")
           : new Failure(
               "Cluster %s is already rotating its credentials.".formatted(cluster.cluster()),
-              "To release the edit that waits behind the rotation, add --change %s."
+              "To release the change that is waiting for the credential rotation to finish, add --change %s."
                   .formatted(cluster.deferred()));
     }
     if (deferred && !cluster.message().isEmpty()) {
       throw new Failure(
-          "The rotation of Cluster %s goes first, and it %s."
+          ("The queued change cannot be released until the credential rotation of Cluster %s has started."
+                  + " The rotation %s.")
               .formatted(cluster.cluster(), cluster.message()),
-          "Let the rotation begin, then release the edit.");
+          "Let the credential rotation begin, then release the queued change.");
     }
     if (!named.isEmpty() && !deferred && !named.equals(cluster.change())) {
       throw new Failure(
           "Cluster %s has the pending change %s, not %s."
               .formatted(cluster.cluster(), cluster.change(), named),
-          "Review it with clusterctl rollout status, then release it.");
+          "Review the pending change with clusterctl rollout status, then release it.");
     }
     changeList(
         cluster,
@@ -157,8 +158,8 @@ public record Steering(ApiClient api, String namespace) {
           removeEntries(releases, cluster);
           releases.add(cluster.cluster() + "=" + (deferred ? named : cluster.change()));
         });
-    return ("Cluster %s may start %s without waiting for its turn.\nA pause, a skip, the stage's"
-            + " limit%s can still hold it.")
+    return ("Cluster %s can now start %s before the rollout reaches its stage.\nA pause, a skip, the"
+            + " stage's concurrency limit%s can still delay the change.")
         .formatted(
             cluster.cluster(),
             deferred ? "change " + named : cluster.describeChange(),
@@ -174,9 +175,11 @@ public record Steering(ApiClient api, String namespace) {
   private void changeList(Standing cluster, String annotation, Consumer<Set<String>> change) {
     if (cluster.policy().isEmpty()) {
       throw new Failure(
-          "Cluster %s does not belong to a stage of exactly one RolloutPolicy."
+          ("Cluster %s is not in a rollout stage."
+                  + " A cluster is in a stage only if exactly one RolloutPolicy selects the cluster, and one"
+                  + " of that policy's stages matches it.")
               .formatted(cluster.cluster()),
-          "See what holds it with clusterctl rollout status.");
+          "To see what the cluster is waiting for, run clusterctl rollout status.");
     }
     String[] path = cluster.policy().split("/", 2);
     new Steering(api, path[0])

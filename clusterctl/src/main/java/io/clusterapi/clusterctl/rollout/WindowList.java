@@ -73,7 +73,7 @@ public record WindowList(List<Entry> windows) {
         Stream.ofNullable(spec.exclusions)
             .flatMap(List::stream)
             .filter(one -> OffsetDateTime.parse(one.to).toInstant().isAfter(now))
-            .map(one -> "not from %s to %s".formatted(one.from, one.to));
+            .map(one -> "freeze from %s to %s".formatted(one.from, one.to));
     return Stream.concat(weekly, freezes).toList();
   }
 }

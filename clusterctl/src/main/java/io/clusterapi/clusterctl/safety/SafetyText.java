@@ -89,7 +89,10 @@ public final class SafetyText {
       lines.add("");
     }
     if (notable.size() > most) {
-      lines.add("Add --all to see the findings of the other " + (notable.size() - most) + ".");
+      lines.add(
+          "Add --all to see the findings of the remaining clusters ("
+              + (notable.size() - most)
+              + " more).");
       lines.add("");
     }
   }
@@ -99,7 +102,7 @@ public final class SafetyText {
     if (outdated.clusters().isEmpty()) {
       return;
     }
-    lines.add("Versions and images (they do not affect the verdict)");
+    lines.add("Versions and images (they do not affect whether a cluster is safe)");
     List<OutdatedReport.Row> rows = outdated.clusters().stream().limit(most).toList();
     TextTable table =
         new TextTable("STATE", "VERSION", "END OF LIFE", "OLDEST MACHINE", "IMAGE AGE", "IMAGE");

@@ -107,11 +107,11 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     certifyServices();
     said.accept(
         phase == InstallationKeys.Phase.Retire
-            ? "The old token and CA become invalid once the Pods see the change. Back"
-                + " up the Secret "
+            ? "The old token and CA become invalid once the change has reached the Pods."
+                + " The keys have changed, so back up the Secret "
                 + OWN_KEYS
                 + " again."
-            : "Wait five minutes, until all Pods see the change, before the next phase.");
+            : "Before you run the next phase, wait five minutes for the change to reach all Pods.");
   }
 
   /** The Secret, unless it has passed the phase already. */
@@ -148,7 +148,8 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     return new Failure(
         "The phase %s cannot begin: Secret %s has not completed the phase %s."
             .formatted(phase, secret, phase.before()),
-        "Run the phases trust, switch and retire in order. Repeat a phase that was interrupted.");
+        "Run the rotation's phases in this order: trust, switch, retire."
+            + " If a phase was interrupted, run it again.");
   }
 
   /** A certificate of this authority lets its holder call the services behind the gateway. */
@@ -177,7 +178,8 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
       throw new Failure(
           "The Secret %s/%s does not contain a CA created by this command: %s."
               .formatted(namespace, name, e.getMessage()),
-          "Restore it from a backup. Or delete it, so that all certificates are issued again.");
+          "Restore the Secret from a backup."
+              + " Alternatively, delete the Secret and run the command again, which issues all certificates again.");
     }
     CertificateAuthority current = found.renewedInTime(now);
     if (current != found) {

@@ -90,7 +90,8 @@ final class ClusterFiles {
     boolean hasHistory = addHistory(scope, uids);
     ClusterObjects.among(objects.whole()).ifPresent(found -> answer.addAll(describe(scope, found)));
     if (answer.isEmpty()) {
-      answer.add("The Cluster could not be read, so what it waits for is unknown.");
+      answer.add(
+          "The Cluster could not be read, so this bundle cannot show what the Cluster is waiting for.");
     }
     List<String> problems = new ArrayList<>(objects.missing());
     problems.addAll(findProblems(objects.whole()));
@@ -127,7 +128,7 @@ final class ClusterFiles {
     List<String> answer = new ArrayList<>();
     answer.add(objects.available() ? "It is available." : "It is not available.");
     WaitSource source = reader.asWaitSource(objects.referenced());
-    gaps.read("What " + scope + " waits for", () -> Waits.find(objects.cluster(), source, now))
+    gaps.read("What " + scope + " is waiting for", () -> Waits.find(objects.cluster(), source, now))
         .ifPresent(wait -> answer.addAll(WaitText.of(wait)));
     safeguards.stream().filter(line -> !line.isEmpty()).forEach(answer::add);
     return answer;

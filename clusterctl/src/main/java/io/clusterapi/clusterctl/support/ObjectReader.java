@@ -40,7 +40,7 @@ final class ObjectReader {
   /** Whether a request to this service may succeed. If not, that is a gap. */
   boolean answers(Owner owner, String what) {
     if (away.contains(owner.service())) {
-      gaps.add(what, owner.service() + " does not answer");
+      gaps.add(what, owner.service() + " does not respond");
       return false;
     }
     return true;

@@ -131,7 +131,7 @@ final class ObjectSet {
         && !(Name.of(from).kind().equals("MachineSet")
             && from.path("metadata").has("ownerReferences"))) {
       missing.add(
-          "%s %s names %s %s, which does not exist."
+          "%s %s refers to %s %s, which does not exist."
               .formatted(Name.of(from).kind(), Name.of(from).name(), target.kind(), target.name()));
     }
   }

@@ -57,7 +57,7 @@ record PlaneReport(JsonNode answer) {
     if (!answer.path("plane").asBoolean()) {
       gaps.add(
           "Settings, consumer lag and the details of health checks",
-          "they require permission to list diagnostics and clusters in all namespaces");
+          "reading this information requires permission to list diagnostics and clusters in all namespaces");
     }
     for (JsonNode service : services()) {
       String what = "Operations and failed calls of " + nameOf(service);
@@ -67,13 +67,14 @@ record PlaneReport(JsonNode answer) {
       if (service.path("otherReplicas").asBoolean()) {
         gaps.add(
             what,
-            "only one active replica was queried; see the logs of the others for their"
-                + " failed calls");
+            "only one of the service's active replicas was queried; for the failed cloud calls of"
+                + " the other replicas, see their logs");
       }
       int leftOut =
           service.path(CALLS + "LeftOut").asInt() + service.path(OPERATIONS + "LeftOut").asInt();
       if (leftOut > 0) {
-        gaps.add(what, leftOut + " did not fit; gather the bundle of one cluster");
+        gaps.add(
+            what, leftOut + " entries did not fit; create a support bundle for a single cluster");
       }
     }
   }
@@ -148,7 +149,7 @@ record PlaneReport(JsonNode answer) {
       String health = service.path("health").asText();
       long lag = lagOf(name);
       if (health.equals(Diagnostics.NO_ANSWER)) {
-        findings.add(name + " does not answer.");
+        findings.add(name + " does not respond.");
       } else if (!health.equals(Diagnostics.UP)) {
         findings.add(name + " is not healthy: " + describeChecks(service));
       }
@@ -156,9 +157,23 @@ record PlaneReport(JsonNode answer) {
         findings.add("%s lags behind Kafka by %d records.".formatted(name, lag));
       }
       addMeter(
-          findings, service, "capi.relay.lag", NOTABLE_LAG, "%s has not published %d changes.");
-      addMeter(findings, service, "capi.dlq.records", 1, "%s produced %d dead letters.");
-      addMeter(findings, service, "capi.planning.faults", 1, "%s failed to plan %d times.");
+          findings,
+          service,
+          "capi.relay.lag",
+          NOTABLE_LAG,
+          "%s has not published %d changes to Kafka.");
+      addMeter(
+          findings,
+          service,
+          "capi.dlq.records",
+          1,
+          "%s could not process %d Kafka records (dead letters).");
+      addMeter(
+          findings,
+          service,
+          "capi.planning.faults",
+          1,
+          "%s failed to compute a reconciliation plan %d times.");
     }
     return findings;
   }

@@ -45,11 +45,11 @@ final class Summary {
 
   void addFailures(PlaneReport plane) {
     addSection(
-        "Failed cloud calls, the newest of each code first",
+        "Failed cloud calls (the newest example of each error code)",
         firstOfEach(plane.failedCalls(), "code").map(Summary::describeCall).toList(),
         "failed-calls.yaml");
     addSection(
-        "Failing operations, one for each reason",
+        "Failing operations (one example of each reason)",
         firstOfEach(plane.failingOperations(), "reason").map(Summary::describeOperation).toList(),
         "operations.yaml");
   }

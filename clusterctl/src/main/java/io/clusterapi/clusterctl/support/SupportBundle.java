@@ -142,8 +142,10 @@ public final class SupportBundle {
       version = api.serverVersion();
     } catch (Failure failure) {
       summary.addSection(
-          "Services", List.of("The gateway does not answer. " + failure.getMessage()), "");
-      gaps.add("Everything else", "it is read through the gateway");
+          "Services", List.of("The gateway does not respond. " + failure.getMessage()), "");
+      gaps.add(
+          "Everything else",
+          "this information can only be read through the gateway, which does not respond");
       return;
     }
     PlaneReport plane = PlaneReport.read(api, scope, gaps);
@@ -182,7 +184,8 @@ public final class SupportBundle {
     reader.list(Kinds.of(Cluster.class), scope.namespace(), "", fleet::add);
     if (fleet.isFull()) {
       gaps.add(
-          "Some Clusters", "the list ends after " + fleet.size() + "; specify a namespace with -n");
+          "Some Clusters",
+          "the list is limited to " + fleet.size() + " clusters; specify a namespace with -n");
     }
     archive.addLines(fleet.lines(), "clusters.txt");
     addSharedObjects(archive, reader);
@@ -200,7 +203,7 @@ public final class SupportBundle {
       gaps.add(
           "Objects and history of %d more clusters".formatted(fleet.size() - gathered),
           gathered < mostClusters
-              ? "the bundle is full; specify one cluster"
+              ? "the bundle has reached its size limit; specify one cluster"
               : "specify one cluster, or raise --max-clusters");
     }
   }
@@ -251,7 +254,8 @@ public final class SupportBundle {
 
   private static Failure exists(Path file) {
     return new Failure(
-        file + " already exists.", "Remove it, or specify another file with --output.");
+        file + " already exists.",
+        "Remove the existing file, or specify another file with --output.");
   }
 
   private static Failure unwritable(Path file, IOException cause) {

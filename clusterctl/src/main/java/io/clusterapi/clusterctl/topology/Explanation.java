@@ -37,7 +37,7 @@ public final class Explanation {
           "The cluster "
               + name
               + " has no ClusterClass, so each value is set directly in its object.",
-          "See who set it with kubectl get KIND NAME -o yaml --show-managed-fields.");
+          "To see who set a value, run kubectl get KIND NAME -o yaml --show-managed-fields.");
     }
     Matcher parts = OF_KIND.matcher(query);
     String kind = parts.matches() ? parts.group(1) : "";
@@ -58,13 +58,18 @@ public final class Explanation {
         .forEach(
             (workers, step) -> {
               if (step.waits()) {
-                lines.add(0, workers + " is not shown: it is held back at " + step.version() + ".");
+                lines.add(
+                    0,
+                    workers
+                        + " is omitted from this explanation, because that worker group is still at version "
+                        + step.version()
+                        + ", waiting to be upgraded.");
               }
             });
     if (lines.all().isEmpty()) {
       throw new Failure(
           "No object of the cluster " + name + " has a value for " + query + ".",
-          "Specify a field such as replicas, or see them all with --explain spec.");
+          "Pass a field name such as replicas to --explain, or use --explain spec to see all fields.");
     }
     return lines.all();
   }
@@ -91,7 +96,7 @@ public final class Explanation {
               path
                   + ": "
                   + Lines.value(value, now)
-                  + (same ? "" : "; stored is " + Lines.value(now, value)));
+                  + (same ? "" : "; the stored value is " + Lines.value(now, value)));
           origins
               .of(path)
               .forEach(one -> lines.add(4, "%-8s  %s".formatted(one.source(), one.detail())));

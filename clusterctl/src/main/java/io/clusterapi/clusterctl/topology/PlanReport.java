@@ -60,7 +60,9 @@ public final class PlanReport {
         "Clusters: %d to change, %d unchanged, %d failed. Machines to replace: %d."
             .formatted(changed, clusters - changed - failed, failed, replaced));
     if (governed && replaced > 0) {
-      all.add("Stages or maintenance windows apply. See: clusterctl rollout plan -f FILE");
+      all.add(
+          "Rollout stages or maintenance windows control when the Machines are replaced."
+              + " See: clusterctl rollout plan -f FILE");
     }
     all.add("Nothing was applied.");
     return all;

@@ -27,14 +27,17 @@ record LoadBalancerProbe(Sandbox sandbox) {
       return Aspect.LOAD_BALANCER.failed(
           "The Service got no external address" + warning,
           warning.isEmpty()
-              ? "No controller provides load balancers. Install the cloud controller manager, or one such as MetalLB."
-              : "The controller cannot create the load balancer. Check its cloud permissions and the quota.");
+              ? "No controller in the cluster provides load balancers."
+                  + " Install the cloud controller manager, or a load balancer controller such as MetalLB."
+              : "The load balancer controller cannot create the load balancer."
+                  + " Check the controller's cloud permissions and your cloud quota.");
     }
     return sandbox.waiter().until(() -> responds(host), Boolean::booleanValue)
         ? Aspect.LOAD_BALANCER.passed("The test Pods respond at " + host)
         : Aspect.LOAD_BALANCER.failed(
             "The test Pods do not respond at " + host,
-            "A firewall blocks port 80 from this computer, or the node ports from the load balancer. Check the health of its targets.");
+            "A firewall blocks traffic from this computer to port 80 of the load balancer, or from"
+                + " the load balancer to the node ports. Check the health of the load balancer's targets.");
   }
 
   private boolean responds(String host) {

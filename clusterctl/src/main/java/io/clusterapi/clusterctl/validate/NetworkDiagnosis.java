@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  * @param dnsRuns whether the cluster's DNS has a Ready Pod
  */
 record NetworkDiagnosis(List<PodStatus> servers, List<PodStatus> clients, boolean dnsRuns) {
-  private static final String NEEDS_NETWORK = "It needs a working Pod network";
+  private static final String NEEDS_NETWORK = "This test needs a working Pod network";
 
   List<TestResult> results() {
     List<String> blocked = failedPaths("small");
@@ -22,7 +22,7 @@ record NetworkDiagnosis(List<PodStatus> servers, List<PodStatus> clients, boolea
     }
     TestResult service = judgeService();
     if (servers.size() < 2) {
-      String why = "Only one Node accepts test Pods";
+      String why = "This test needs two Nodes, but test Pods can run on only one";
       return List.of(
           Aspect.POD_NETWORK.notTested(why),
           Aspect.LARGE_PACKETS.notTested(why),
@@ -50,9 +50,9 @@ record NetworkDiagnosis(List<PodStatus> servers, List<PodStatus> clients, boolea
   private TestResult judgeLargePackets() {
     List<String> stalled = failedPaths("large");
     return stalled.isEmpty()
-        ? Aspect.LARGE_PACKETS.passed("256 KiB arrive in each direction")
+        ? Aspect.LARGE_PACKETS.passed("Pods can transfer 256 KiB in each direction")
         : Aspect.LARGE_PACKETS.failed(
-            "Only small responses arrive for requests " + Aspect.examples(stalled),
+            "Pods do not receive large responses to their requests " + Aspect.examples(stalled),
             "The MTU of the Pod network is too large for the network between the Nodes. Lower it in the CNI plugin.");
   }
 
@@ -62,7 +62,8 @@ record NetworkDiagnosis(List<PodStatus> servers, List<PodStatus> clients, boolea
         ? Aspect.SERVICE.passed("A Service responds at its cluster IP")
         : Aspect.SERVICE.failed(
             "A Service's cluster IP does not respond on " + Aspect.examples(nodes),
-            "kube-proxy, or the CNI plugin that replaces it, does not program Services. Check its Pods and their logs.");
+            "kube-proxy, or the CNI plugin that replaces it, is not routing traffic to Services."
+                + " Check that component's Pods and their logs.");
   }
 
   private TestResult judgeDns(boolean servicesWork) {
@@ -79,7 +80,8 @@ record NetworkDiagnosis(List<PodStatus> servers, List<PodStatus> clients, boolea
     return servicesWork
         ? Aspect.DNS.failed(
             found,
-            "CoreDNS runs, but is misconfigured, or UDP port 53 is blocked. Check its log and the kubelet's clusterDNS.")
+            "CoreDNS is running, but either DNS is misconfigured or UDP port 53 is blocked."
+                + " Check the CoreDNS log and the kubelet's clusterDNS setting.")
         : Aspect.DNS.notTested(NEEDS_NETWORK + " and working Services");
   }
 

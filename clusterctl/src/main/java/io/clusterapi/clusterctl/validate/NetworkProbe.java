@@ -45,7 +45,8 @@ record NetworkProbe(ApiClient api, Sandbox sandbox) {
         new ArrayList<>(new NetworkDiagnosis(servers, clients, dnsRuns).results());
     results.add(
         Aspect.POD_START.passed(
-            "Restricted Pods run on %d of %<d selected Nodes".formatted(nodes.size())));
+            "Test Pods with a restricted security context run on %d of %<d selected Nodes"
+                .formatted(nodes.size())));
     return results;
   }
 
@@ -69,7 +70,8 @@ record NetworkProbe(ApiClient api, Sandbox sandbox) {
         pod.likelyCause()
             .orElse(
                 pod.isFinal()
-                    ? "The image is not a BusyBox image for this Node. Choose one with --test-image."
+                    ? "The test image is not a BusyBox image that can run on this Node."
+                        + " Specify a suitable image with --test-image."
                     : "The kubelet cannot reach the Pod, or the Node is overloaded. Check the CNI plugin's log.");
     return Aspect.POD_START.failed(
         pod.describe() + (pod.message().isEmpty() ? sandbox.lastWarning(pod.name()) : ""),

@@ -57,7 +57,8 @@ record NodeHealth(List<JsonNode> nodes) {
         problems.add(
             Aspect.NODES.failed(
                 "%s has %d of %d Nodes".formatted(group.id(), joined, group.replicas()),
-                "A Machine has not joined. clusterctl describe cluster shows what it is waiting for."));
+                "A Machine has not joined the cluster as a Node."
+                    + " To see what the Machine is waiting for, run clusterctl describe cluster."));
       }
     }
     if (!problems.isEmpty()) {
@@ -66,7 +67,8 @@ record NodeHealth(List<JsonNode> nodes) {
           problems.get(0).likelyCause());
     }
     return nodes.isEmpty()
-        ? Aspect.NODES.failed("The cluster has no Nodes", "No workers are declared. Add some.")
+        ? Aspect.NODES.failed(
+            "The cluster has no Nodes", "The cluster's spec declares no workers. Add at least one.")
         : Aspect.NODES.passed("%d of %<d Nodes are Ready".formatted(nodes.size()));
   }
 
@@ -77,7 +79,7 @@ record NodeHealth(List<JsonNode> nodes) {
           node,
           "is not Ready: " + message,
           message.contains("NetworkPluginNotReady")
-              ? "No CNI plugin runs on the Node. Install one, or check its Pods."
+              ? "No CNI plugin runs on the Node. Install one, or check the Pods of the installed plugin."
               : "The instance or its kubelet is down, or cannot reach the API server. Check the kubelet's log.");
     }
     if (node.at("/spec/taints").findValuesAsText("key").contains(UNINITIALIZED)) {

@@ -75,11 +75,13 @@ record PodStatus(
           "The Node cannot pull the image. Check the image's name and the route to its registry.");
     }
     if (node.isEmpty() || reason.startsWith("OutOf") || reason.equals("Evicted")) {
-      return Optional.of("No Node accepts the Pod. Check the Nodes' capacity and taints.");
+      return Optional.of(
+          "The Pod cannot be scheduled on any Node. Check the Nodes' capacity and taints.");
     }
     return phase.equals("Pending") && address.isEmpty()
         ? Optional.of(
-            "The CNI plugin gives the Pod no IP address, or a mount fails. Check the events and the CNI plugin's log.")
+            "The CNI plugin has not assigned the Pod an IP address, or a volume mount fails."
+                + " Check the events and the CNI plugin's log.")
         : Optional.empty();
   }
 }

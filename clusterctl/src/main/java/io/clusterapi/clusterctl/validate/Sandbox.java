@@ -142,7 +142,8 @@ final class Sandbox {
           ? Aspect.CLEANUP.passed("All test objects are deleted")
           : Aspect.CLEANUP.failed(
               "Not yet deleted: " + Aspect.examples(left),
-              "A Node, an aggregated API, the CSI driver or the cloud controller manager blocks the deletion. Check the object with kubectl describe.");
+              "A Node, an aggregated API, the CSI driver or the cloud controller manager blocks the deletion."
+                  + " Check the remaining test objects with kubectl describe.");
     } catch (Failure failure) {
       return Aspect.CLEANUP.failed(
           Validation.describe(failure),

@@ -58,18 +58,20 @@ public final class Validation {
       add(Aspect.VOLUME.skipped("--skip-volume is set"));
     }
     if (!request.loadBalancer()) {
-      add(Aspect.LOAD_BALANCER.skipped("It costs money. Request it with --load-balancer"));
+      add(
+          Aspect.LOAD_BALANCER.skipped(
+              "This test creates a load balancer, which costs money. To run the test, add --load-balancer"));
     }
     Optional<ApiClient> workload = connect();
     try {
       workload.ifPresentOrElse(
-          this::test, () -> leaveUntested("It needs a connection to the API server"));
+          this::test, () -> leaveUntested("This test needs a connection to the API server"));
     } catch (Failure failure) {
       if (Thread.currentThread().isInterrupted()) {
         leaveUntested("Interrupted");
       } else {
         untested().findFirst().ifPresent(test -> add(explain(test, failure)));
-        leaveUntested("An earlier test could not finish");
+        leaveUntested("This test did not run, because an earlier test could not finish");
       }
     }
     return new ValidationReport(
@@ -95,7 +97,7 @@ public final class Validation {
       add(
           Aspect.API_SERVER.failed(
               "The cluster has no kubeconfig",
-              "Its control plane is still being created." + advice));
+              "The cluster's control plane is still being created." + advice));
       return Optional.empty();
     }
     ApiClient api = ApiClient.of(Kubeconfig.ofSecret(secret.get()), warning -> {});
@@ -109,7 +111,8 @@ public final class Validation {
           StatusConditions.isTrue(cluster.cluster(), "RemoteConnectionProbe")
               ? Aspect.API_SERVER.notTested(
                   describe(failure)
-                      + " The management plane reports a connection, so check this computer's DNS and route to the cluster")
+                      + " The management plane can connect to the cluster, so check this computer's DNS and its"
+                      + " route to the cluster")
               : Aspect.API_SERVER.failed(
                   describe(failure), "The control plane or its load balancer is down." + advice));
       return Optional.empty();
@@ -135,7 +138,8 @@ public final class Validation {
     simulated |= health.nodes().stream().anyMatch(NodeHealth::isSimulated);
     List<JsonNode> nodes = health.sample(request.maxNodes());
     if (simulated || nodes.isEmpty()) {
-      leaveUntested(simulated ? SIMULATED : "No Ready Linux Node accepts test Pods");
+      leaveUntested(
+          simulated ? SIMULATED : "No Ready Linux Node is available to run the test Pods");
       return;
     }
     Sandbox sandbox = new Sandbox(api, request);
@@ -166,7 +170,7 @@ public final class Validation {
         .run(nodes.stream().map(MachineGroup::nameOf).toList())
         .forEach(this::add);
     if (!results.get(Aspect.POD_START).passed()) {
-      leaveUntested("It needs running test Pods");
+      leaveUntested("This test did not run, because the test Pods did not start");
       return;
     }
     if (request.volume()) {

@@ -30,17 +30,19 @@ record VolumeProbe(ApiClient api, Sandbox sandbox) {
       return wanted.isEmpty()
           ? Aspect.VOLUME.failed(
               "The cluster has no default StorageClass",
-              "No CSI driver is installed. Install one, name a class with --storage-class, or use --skip-volume if the cluster needs no volumes.")
+              "No CSI driver is installed. Install one, specify a class with --storage-class, or use"
+                  + " --skip-volume if the cluster needs no volumes.")
           : Aspect.VOLUME.failed(
               "The cluster has no StorageClass " + wanted,
-              "--storage-class is misspelled. Name one of the cluster's classes.");
+              "--storage-class may be misspelled. Specify one of the cluster's StorageClasses.");
     }
     String name = MachineGroup.nameOf(found.get());
     String driver = found.get().path("provisioner").asText();
     if (driver.equals("kubernetes.io/no-provisioner")
         || found.get().path("reclaimPolicy").asText().equals("Retain")) {
       return Aspect.VOLUME.notTested(
-          "StorageClass %s would not delete the test volume. Name another with --storage-class"
+          ("StorageClass %s would leave the volume behind after the test."
+                  + " Specify another StorageClass with --storage-class")
               .formatted(name));
     }
     JsonNode claim = sandbox.create(sandbox.manifests().claim(name));
@@ -84,7 +86,8 @@ record VolumeProbe(ApiClient api, Sandbox sandbox) {
             .filter(cause -> pod.lacksImage() || pod.node().isEmpty())
             .orElse(
                 pod.isFinal()
-                    ? "The volume loses data, or only root can write to it. Check the fsGroupPolicy and the log of the CSI driver "
+                    ? "Either the volume did not keep the test data, or only root can write to the volume."
+                        + " Check the fsGroupPolicy and the log of the CSI driver "
                         + driver
                         + "."
                     : "The CSI driver "

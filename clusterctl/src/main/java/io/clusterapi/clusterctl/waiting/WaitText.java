@@ -70,7 +70,8 @@ public final class WaitText {
     if (!wait.unread().isEmpty()) {
       addWords(
           LABEL.formatted("Unread:"),
-          "The cause may be in a kind that could not be read: " + String.join(", ", wait.unread()));
+          "The cause may be in objects of these kinds, which could not be read: "
+              + String.join(", ", wait.unread()));
     }
   }
 

@@ -128,7 +128,8 @@ class ClusterctlTest extends CommandTest {
         .put("message", "exceeded quota");
     assertThat(run("get", "kubeconfig", "demo")).isEqualTo(1);
     assertThat(err.toString())
-        .contains("could not be published to the host cluster: exceeded quota");
+        .contains(
+            "could not be published to the Kubernetes cluster that runs the management plane: exceeded quota");
 
     ObjectNode secret = object("v1", "Secret", "demo-kubeconfig");
     secret
@@ -171,7 +172,7 @@ class ClusterctlTest extends CommandTest {
     assertThat(code.join()).isZero();
     assertThat(out.toString())
         .contains("Deleting team/demo: MachineDeployments: demo-md-0, 0 machines left\n")
-        .endsWith("Cluster team/demo is deleted, in 0s.\n");
+        .endsWith("Cluster team/demo is deleted, after 0s.\n");
   }
 
   @Test

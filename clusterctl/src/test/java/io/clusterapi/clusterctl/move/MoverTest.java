@@ -117,7 +117,8 @@ class MoverTest {
         try {
           mover.abort((atSource ? source : target).plane(), Optional.empty());
         } catch (Failure refused) {
-          assertThat(refused.getMessage()).containsAnyOf("too late", "Only https://target knows");
+          assertThat(refused.getMessage())
+              .containsAnyOf("too late", "whether the target, https://target, has already taken");
         }
         move();
         assertMoved();
@@ -137,7 +138,8 @@ class MoverTest {
         .put("IPAddress", "other//db-0", address);
 
     assertThatThrownBy(this::move)
-        .hasMessageContaining("GlobalInClusterIPPool nodes also has addresses in other")
+        .hasMessageContaining(
+            "GlobalInClusterIPPool nodes has also allocated addresses in namespaces that are not being moved: other")
         .hasMessageContaining("Annotate it with cluster.x-k8s.io/paused");
     mover.toDirectory(source.plane(), folder.resolve("backup"), PASSPHRASE, TEAM, false);
 

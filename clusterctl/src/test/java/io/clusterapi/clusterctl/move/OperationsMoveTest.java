@@ -110,7 +110,7 @@ class OperationsMoveTest {
             "DeletionRequest team/web will be held in the target",
             "kubectl delete deletionrequest web -n team",
             "kubectl annotate deletionrequest web -n team operations.clusterapi.io/held-",
-            "CredentialRotation team/now has already started, and will continue");
+            "CredentialRotation team/now was already in progress when the backup was written, and will continue");
 
     new Mover(printed::add, false).fromDirectory(folder, passphrase, target.plane());
     assertThat(target.keys())
@@ -205,9 +205,9 @@ class OperationsMoveTest {
         .hasSize(4)
         .asString()
         .contains(
-            "does not protect Cluster team/web",
-            "EtcdSnapshotSchedule team/hourly no longer applies",
-            "DeletionRequest team/web is canceled",
+            "Cluster team/web will no longer be protected",
+            "EtcdSnapshotSchedule team/hourly will have no effect",
+            "DeletionRequest team/web will be canceled",
             "files remain in the SnapshotStores");
   }
 
@@ -225,7 +225,7 @@ class OperationsMoveTest {
             "UpgradeCheck team/web");
     assertThat(Standing.of(find(target, "Cluster team/web")).state())
         .isEqualTo(Standing.State.Held);
-    assertThat(warnings()).anyMatch(line -> line.contains("RolloutPolicy team/fleet sees only"));
+    assertThat(warnings()).anyMatch(line -> line.contains("RolloutPolicy team/fleet applies only"));
   }
 
   @ParameterizedTest
@@ -284,11 +284,11 @@ class OperationsMoveTest {
     assertThat(warnings())
         .asString()
         .contains(
-            "RolloutPolicy team/fleet no longer applies",
-            "MaintenanceWindow team/nights no longer applies",
-            "WorkloadCheck team/ceph no longer applies",
-            "Cluster team/web has a change of 2 machines on hold. Upstream Cluster API will start"
-                + " it immediately")
+            "RolloutPolicy team/fleet will have no effect",
+            "MaintenanceWindow team/nights will have no effect",
+            "WorkloadCheck team/ceph will have no effect",
+            "Cluster team/web is waiting to start a change to 2 machines. After the move, upstream Cluster API will start"
+                + " that change immediately")
         .doesNotContain("UpgradeCheck");
   }
 

@@ -190,7 +190,7 @@ class PlaneRestoreTest {
             "Held: team/web",
             "  made: aws i-2",
             "  made: aws i-11")
-        .anyMatch(line -> line.contains("run the same restore again"))
+        .anyMatch(line -> line.contains("run the same restore command again"))
         .anyMatch(line -> line.contains("may belong to another management plane"))
         .contains("  clusterctl restore --release elsewhere/web --force")
         .noneMatch(line -> line.contains("team/web --force"));
@@ -269,7 +269,7 @@ class PlaneRestoreTest {
 
     assertThat(printed)
         .containsExactly(
-            "The release of team/web deletes or replaces these Machines:",
+            "Releasing the hold on team/web deletes or replaces these Machines:",
             "  Machine leaving is being deleted",
             "  would delete Machine surplus",
             "Released team/web.");
@@ -404,7 +404,8 @@ class PlaneRestoreTest {
   void anUnfitTargetIsRefusedBeforeAnyChange() {
     changesLeft = 0;
     provider().hasRecords = true;
-    assertThatThrownBy(this::restore).hasMessageContaining("The Kafka of https://new is not empty");
+    assertThatThrownBy(this::restore)
+        .hasMessageContaining("The Kafka topics of https://new are not empty");
     target.services.remove(AWS);
     assertThatThrownBy(this::restore).hasMessageContaining("does not run provider-aws");
     target.put("Cluster", "other/x/x", "{}");
@@ -418,7 +419,7 @@ class PlaneRestoreTest {
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
     assertThat(text).doesNotContain("authority", "web-ca");
     assertThatThrownBy(() -> PlaneBackup.write(source.plane(), file(), PASSPHRASE, Instant.EPOCH))
-        .hasMessageContaining("never replaces");
+        .hasMessageContaining("never overwrites");
     assertThatThrownBy(() -> new PlaneRestore(file(), "another passphrase", printed::add))
         .hasMessageContaining("does not decrypt");
 

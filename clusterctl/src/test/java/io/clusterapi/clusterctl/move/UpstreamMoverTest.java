@@ -221,7 +221,8 @@ class UpstreamMoverTest {
 
     assertThat(printed)
         .contains(
-            "AWSCluster team/web: vpc vpc-0a1", "would not create, replace or delete anything");
+            "AWSCluster team/web: vpc vpc-0a1",
+            "nothing that the management plane would create, replace or delete");
     assertThat(api.requests).allMatch(request -> request.startsWith("GET"));
     assertUntouched();
   }
@@ -248,7 +249,7 @@ class UpstreamMoverTest {
         "/spec",
         "providerID",
         "aws:///other",
-        "has no infrastructure machine with its spec.providerID");
+        "has no infrastructure machine with a matching spec.providerID");
     assertRefused("AWSMachine", "web-md-7xk2p", "/spec", "newField", "1", "spec.newField");
     assertThatThrownBy(() -> mover(upstream).takeOver(TEAM, List.of("wbe")))
         .hasMessageContaining("has no Cluster team/wbe");
@@ -269,7 +270,7 @@ class UpstreamMoverTest {
     upstream = Upstream.at(ApiClient.of(api.kubeconfig(folder)), Duration.ZERO);
 
     assertThatThrownBy(this::takeOver)
-        .hasMessageContaining("upstream to detach ResourceGroup team/web");
+        .hasMessageContaining("upstream Cluster API to mark ResourceGroup team/web");
     assertThat(api.requests).noneMatch(request -> request.startsWith("DELETE"));
 
     MovingObjects.annotate(
@@ -291,7 +292,7 @@ class UpstreamMoverTest {
     takeOver();
 
     assertThat(printed.toString())
-        .contains("ResourceGroup team/web has the policy detach-on-delete");
+        .contains("ResourceGroup team/web has the reconcile policy detach-on-delete");
   }
 
   @Test

@@ -39,7 +39,8 @@ class SafetyTextTest {
 
     assertThat(SafetyText.of(report, false, false))
         .anyMatch(line -> line.startsWith("c22 "))
-        .contains("Cluster c19", "Add --all to see the findings of the other 3.")
+        .contains(
+            "Cluster c19", "Add --all to see the findings of the remaining clusters (3 more).")
         .doesNotContain("Cluster c20");
     assertThat(SafetyText.of(report, false, true)).contains("Cluster c22");
   }

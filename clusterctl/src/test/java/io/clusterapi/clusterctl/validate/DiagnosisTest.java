@@ -21,7 +21,7 @@ class DiagnosisTest {
     "small ., true, POD_NETWORK, same Node",
     "large b, true, LARGE_PACKETS, MTU",
     "service|dns, true, SERVICE, kube-proxy",
-    "dns, true, DNS, CoreDNS runs",
+    "dns, true, DNS, CoreDNS is running",
     "dns, false, DNS, not running"
   })
   void onlyTheRootCauseFails(String lost, boolean dnsRuns, Aspect test, String cause) {

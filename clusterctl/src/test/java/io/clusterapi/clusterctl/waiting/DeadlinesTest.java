@@ -32,7 +32,7 @@ class DeadlinesTest {
     assertThat(overdue.path("need").asText()).isEqualTo("Repair");
     assertThat(overdue.path("overdue").asBoolean()).isTrue();
     assertThat(cluster.text())
-        .startsWith("Problem: Machine m waits for its Node to join")
+        .startsWith("Problem: Machine m is waiting for its Node to join")
         .contains("Overdue:", "kubelet", "boot log", "was due by " + ago(1))
         .doesNotContain("No action is needed");
   }

@@ -260,7 +260,8 @@ class EveryCauseTest extends CommandTest {
     Map<String, ObjectNode> objects =
         build(
             documents.stream()
-                .filter(one -> one.path("says").asText().equals("and etcd with them"))
+                .filter(
+                    one -> one.path("says").asText().equals("and the etcd data is lost with them"))
                 .findFirst()
                 .orElseThrow());
     objects

@@ -83,8 +83,7 @@ public final class ChildProcess implements Running {
         .ifPresent(
             earlier -> {
               throw new StartException(
-                  ("%s is already running as process %d, started earlier and recorded in"
-                          + " %s. Stop that one first.")
+                  "%s is already running as process %d, started earlier and recorded in %s. Stop that process first."
                       .formatted(settings.name(), earlier.identity().pid(), settings.recordFile()));
             });
   }

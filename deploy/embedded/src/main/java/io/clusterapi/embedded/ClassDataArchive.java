@@ -68,7 +68,7 @@ public record ClassDataArchive(Path file) {
           StandardCopyOption.REPLACE_EXISTING);
       return true;
     } catch (IOException e) {
-      throw new UncheckedIOException("Cannot put the class-data archive in place: " + file, e);
+      throw new UncheckedIOException("Cannot move the Java class-data archive to " + file, e);
     }
   }
 

@@ -40,7 +40,8 @@ final class Command {
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (!process.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        return new Outcome(-1, output + "was stopped after " + LONGEST_SECONDS + " s");
+        return new Outcome(
+            -1, output + "The command timed out after " + LONGEST_SECONDS + " s and was stopped");
       }
       return new Outcome(process.exitValue(), output);
     } catch (InterruptedException e) {

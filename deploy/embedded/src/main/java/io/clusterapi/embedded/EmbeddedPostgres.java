@@ -246,7 +246,9 @@ public final class EmbeddedPostgres extends EmbeddedServer {
     String stored = read(folder.resolve("data/PG_VERSION")).strip();
     if (!stored.isEmpty() && !stored.equals(MAJOR_VERSION)) {
       throw new StartException(
-          "The data in %s was written by PostgreSQL %s; this is PostgreSQL %s, which cannot read it. Take a backup with the release that wrote it, and restore that into an empty database: see \"A new major version of PostgreSQL\" in docs/guide/upgrade-installation.md."
+          ("The data in %s was written by PostgreSQL %s; this is PostgreSQL %s, which cannot read it."
+                  + " Take a backup with the release that wrote the data, and restore the backup into an"
+                  + " empty database: see \"A new major version of PostgreSQL\" in docs/guide/upgrade-installation.md.")
               .formatted(folder, stored, MAJOR_VERSION));
     }
   }

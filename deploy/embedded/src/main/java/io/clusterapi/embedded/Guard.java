@@ -54,7 +54,8 @@ final class Guard {
                     .start());
       } catch (IOException e) {
         throw new StartException(
-            "Cannot start /bin/sh, which stops the servers when this process exits", e);
+            "Cannot start the /bin/sh process that stops Kafka and PostgreSQL when this process exits",
+            e);
       }
     }
     return instance;

@@ -66,7 +66,8 @@ final class KafkaProgram {
             writeMainJar(folder.resolve("broker.jar"), own);
           });
     } catch (IOException e) {
-      throw new UncheckedIOException("Cannot read Kafka's jars from this program", e);
+      throw new UncheckedIOException(
+          "Cannot read the Kafka JAR files that are bundled with this program", e);
     }
   }
 
@@ -123,7 +124,11 @@ final class KafkaProgram {
       }
     }
     if (sources.isEmpty()) {
-      throw new IOException("no jar was found below " + LIBRARY + " next to " + main);
+      throw new IOException(
+          "no Kafka JAR file was found in the directory "
+              + LIBRARY
+              + " of the class path entry that contains "
+              + main);
     }
     return sources;
   }

@@ -43,7 +43,7 @@ public final class Ports {
       }
     }
     throw new StartException(
-        "No free TCP port was found on 127.0.0.1 between %d and %d. See what listens: ss -ltn"
+        "No free TCP port was found on 127.0.0.1 between %d and %d. To list the ports in use, run: ss -ltn"
             .formatted(LOWEST, HIGHEST));
   }
 

@@ -83,7 +83,9 @@ enum Unprivileged {
     throw new StartException(
         root
             ? "PostgreSQL does not run as root, and neither 'unshare -U' nor 'setpriv' (package util-linux) works here to run it as another user. Run the command as an ordinary user."
-            : "PostgreSQL does not run as a user without a name, and 'unshare -U' (package util-linux) does not work here. Give this user a line in /etc/passwd, or run the command as another user.");
+            : "PostgreSQL cannot run as the current user, whose user ID has no name, and 'unshare -U'"
+                + " (package util-linux) does not work here."
+                + " Add the current user to /etc/passwd, or run the command as another user.");
   }
 
   private static boolean hasName() {

@@ -115,6 +115,7 @@ public final class AdminKubeconfig {
                     file
                         + " has no token for the user admin, and client certificates do"
                         + " not work through a proxy.",
-                    "Add one, or print a kubeconfig with clusterctl get account."));
+                    "Add a token for the user admin to the token file, or print a ServiceAccount's"
+                        + " kubeconfig with clusterctl get account."));
   }
 }

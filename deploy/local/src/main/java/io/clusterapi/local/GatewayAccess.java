@@ -93,7 +93,8 @@ public record GatewayAccess(Options options) {
       supplied.get().checkFor(url(), access.caFile(), now);
     } else if (access.caFile().isPresent()) {
       throw new WrongSetting(
-          "%s is set, but clients would get the gateway's own certificate. Also set %s, or %s if a proxy terminates TLS."
+          ("%s is set, but has no effect while the gateway serves the certificate that it generated"
+                  + " itself. Also set %s, or %s if a proxy terminates TLS.")
               .formatted(
                   AccessSettings.CA_FILE, CertificateFiles.CERTIFICATE, AccessSettings.PROXY));
     }

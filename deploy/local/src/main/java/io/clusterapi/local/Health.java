@@ -72,7 +72,8 @@ final class Health implements BooleanSupplier {
             .ifPresent(token -> connection.setRequestProperty("Authorization", "Bearer " + token));
         if (connection.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
           return List.of(
-              "The service rejects the state directory's internal token, so its health is unknown.");
+              "The service rejects the internal token that is stored in the state directory, so its"
+                  + " health is unknown.");
         }
         if (connection.getResponseCode() != HttpURLConnection.HTTP_UNAVAILABLE) {
           return List.of();

@@ -36,7 +36,7 @@ public final class LedgerReader {
       }
     } catch (IOException e) {
       throw new StartException(
-          "The simulator did not return its ledger (%s: %s). See why: ./capi logs simulator"
+          "The simulator did not return its ledger of cloud resources (%s: %s). See why: ./capi logs simulator"
               .formatted(address, e.getMessage()),
           e);
     }

@@ -137,7 +137,7 @@ public final class LocalStack implements AutoCloseable {
       if (!isAlive(component)) {
         listener.failed(component);
         throw new StartException(
-            "%s exited with code %d after its start.%nSee why: ./capi logs %1$s"
+            "%s exited with code %d after it had started.%nSee why: ./capi logs %1$s"
                 .formatted(component.id(), runningOrRefuse(component).onExit().join()));
       }
     }
@@ -207,9 +207,9 @@ public final class LocalStack implements AutoCloseable {
   private void refuseBeside(Path other, Component component) {
     throw new StartException(
         """
-        Another stack on this machine is using port %d, which %s needs. It is in
+        Another local management plane is using port %d, which %s needs. It runs from
           %s
-        Run ./capi down there to stop it, or use different ports for this stack:
+        Run ./capi down there to stop it, or use different ports for the new one:
           export CAPI_LOCAL_PORT_OFFSET=100\
         """
             .formatted(port(component), component.id(), other));

@@ -171,8 +171,8 @@ public record StackRecords(StateFolder state) {
       if (lock == null) {
         channel.close();
         throw new StartException(
-            "Another ./capi command is starting or stopping this stack. Wait for it, then"
-                + " run: ./capi status");
+            "Another ./capi command is starting or stopping this management plane."
+                + " Wait for that command to finish, then run: ./capi status");
       }
       return () -> {
         try {

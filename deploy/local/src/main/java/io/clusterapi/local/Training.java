@@ -149,8 +149,8 @@ public final class Training {
         work.accept(stack);
       } catch (RuntimeException e) {
         said.accept(
-            ("The class-data archives cover only startup, because the training run failed:"
-                    + " %s. See %s")
+            ("The trial run that creates the class-data archives failed: %s."
+                    + " The archives will still speed up startup, but not the services' first operations. See %s")
                 .formatted(e.getMessage(), keepLogs(options)));
       }
     }

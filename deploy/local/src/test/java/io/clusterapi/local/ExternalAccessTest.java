@@ -124,12 +124,12 @@ class ExternalAccessTest {
     TestAuthority other = TestAuthority.in(project, "other-ca");
     settings.put("capi.external-ca-file", other.certificate().toString());
     assertThatThrownBy(this::prepare)
-        .hasMessageContaining("is not signed by a CA of capi.external-ca-file");
+        .hasMessageContaining("is not signed by a CA in capi.external-ca-file");
 
     Path key = other.issue("other", HOST).key();
     settings.put("capi.gateway.tls.key", key.toString());
     assertThatThrownBy(this::prepare)
-        .hasMessageContainingAll("other.key", "belongs to another certificate");
+        .hasMessageContainingAll("other.key", "does not match the certificate");
 
     Files.writeString(key, Files.readString(key), StandardCharsets.UTF_16);
     assertThatThrownBy(this::prepare).hasMessageContainingAll("capi.gateway.tls.key", "UTF-16");

@@ -12,6 +12,7 @@ import io.clusterapi.embedded.Ports;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LauncherSettings;
 import io.clusterapi.local.access.AccessSettings;
+import io.clusterapi.local.cluster.Recipe;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -41,8 +42,11 @@ class PrometheusTest {
   void everyServiceIsScrapedAndNoAlertFires() throws Exception {
     Path state = directory.resolve("state");
     LauncherSettings secure = new LauncherSettings(Map.of(AccessSettings.SECURE, "true"));
+    // The real end of life of the cluster's version would raise an alert on some dates.
+    String minor = Recipe.KUBERNETES.substring(1, Recipe.KUBERNETES.lastIndexOf('.'));
+    Map<String, String> dates = Map.of("capi.kubernetes.end-of-life", minor + "=2099-12-31");
     try (Stack stack =
-        Stack.start(state, List.of("aws"), Map.of(), options -> options.withLauncher(secure))) {
+        Stack.start(state, List.of("aws"), dates, options -> options.withLauncher(secure))) {
       new TestCluster(stack, "default", "demo").apply(1, 0).awaitReady(1, 0);
       printFiles(stack, state);
       Process prometheus = startPrometheus();

@@ -207,7 +207,9 @@ class SharedKafkaTest {
     assertThat(answer.code()).as(answer.text()).isEqualTo(201);
     await()
         .untilAsserted(
-            () -> assertThat(plane.logs()).contains("commands wait for the topic " + topic));
+            () ->
+                assertThat(plane.logs())
+                    .contains("commands cannot be published yet, because topic " + topic));
 
     plane.shop().scaleWorkers(1);
     plane
@@ -219,7 +221,8 @@ class SharedKafkaTest {
                     .anyMatch(one -> one.at("/status/nodeRef").isObject()));
 
     kafka.createTopics(plane.print("--infrastructure", "aws,azure"));
-    await().untilAsserted(() -> assertThat(plane.logs()).contains("the commands that waited"));
+    await()
+        .untilAsserted(() -> assertThat(plane.logs()).contains("the commands that were waiting"));
     await().until(() -> countRecords(topic) > 0);
   }
 

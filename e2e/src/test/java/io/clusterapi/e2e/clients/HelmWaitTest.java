@@ -63,7 +63,8 @@ class HelmWaitTest {
 
     stack.local().kill(Component.CLUSTER);
     stack.local().startService(Component.CLUSTER);
-    assertFails(helm(cluster, "rollback", "1"), OLD + " will be held", "etcd has no way back");
+    assertFails(
+        helm(cluster, "rollback", "1"), OLD + " will not be rolled out", "etcd has no way back");
     assertRuns(cluster, NEW, helm(cluster, "rollback", "2"));
     // The manual's command for Helm 3.
     softly
@@ -112,7 +113,7 @@ class HelmWaitTest {
 
   private void assertRuns(TestCluster cluster, String version, Ended helm) {
     softly.assertThat(helm.exitCode()).as(helm.output()).isZero();
-    softly.assertThat(helm.output()).doesNotContain("will be held");
+    softly.assertThat(helm.output()).doesNotContain("will not be rolled out");
     softly
         .assertThat(cluster.machines())
         .as("the kubelets when Helm ends")

@@ -66,7 +66,7 @@ class LimitedTokensTest {
 
     assertThat(Commands.clusterctl(admin, 0, command)).doesNotContain("client-key");
     assertThat(Commands.clusterctl(admin, 1, command.replace("edit", "admin")))
-        .contains("is in use");
+        .contains("is not set up to grant the role");
     assertThat(Commands.clusterctl(admin, 1, "get account missing")).contains("Add --role");
     ok(admin, "kubectl -n job delete serviceaccount ci");
     assertThat(refused(job, "kubectl get clusters")).contains("ServiceAccount job/ci was deleted");
@@ -128,7 +128,10 @@ class LimitedTokensTest {
       await()
           .atMost(Settings.patience())
           .until(
-              () -> run(admin, asNode + " get --raw /version").output().contains("cannot confirm"));
+              () ->
+                  run(admin, asNode + " get --raw /version")
+                      .output()
+                      .contains("cannot read the current ServiceAccounts"));
       ok(admin, "kubectl get clusters");
     } finally {
       local.startService(Component.CONTROL_PLANE);
@@ -158,7 +161,7 @@ class LimitedTokensTest {
 
     for (String way : List.of("apply", "apply --server-side")) {
       assertThat(refused(owner, "kubectl " + way + " -f " + file))
-          .contains("create it first", "a permission that the user lacks");
+          .contains("create it first", "a permission that the user does not have");
     }
     Commands.clusterctl(owner, 0, "get account reader --role view");
     ok(admin, "kubectl delete namespace several");

@@ -307,7 +307,7 @@ class ReportedDayTwoFilesTest {
   private void checkUpgradeInAFreeze() throws InterruptedException {
     user.createSmall();
     applyFreeze();
-    String hold = "MaintenanceWindow freeze holds the replacements until 2040-01-01";
+    String hold = "MaintenanceWindow freeze delays Machine replacements until 2040-01-01";
 
     String output = user.clusterctl(1, "upgrade cluster small --to v1.36.1 --yes --timeout=60");
 

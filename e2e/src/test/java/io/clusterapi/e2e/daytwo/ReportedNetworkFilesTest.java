@@ -232,7 +232,10 @@ class ReportedNetworkFilesTest {
             .at("/spec/infrastructureRef/name")
             .asText();
     user.awaitStatus(
-        AWS, "AWSMachine", name, "spec.subnet.id keeps this control plane in eu-central-1a");
+        AWS,
+        "AWSMachine",
+        name,
+        "spec.subnet.id places every control plane instance in zone eu-central-1a");
 
     user.apply(
         "{apiVersion: %s, kind: AWSMachineTemplate, metadata: {name: spread}, spec: {template: {spec: {instanceType: m5.large, iamInstanceProfile: control-plane.cluster-api-provider-aws.sigs.k8s.io}}}}"

@@ -102,7 +102,9 @@ final class BusyInstallation implements AutoCloseable {
         CLUSTERS, traffic.requests(), traffic.failures().size(), traffic.endedWatches());
     assertThat(traffic.failures()).isEmpty();
     assertThat(traffic.endedWatches()).isPositive();
-    assertThat(countInLogs("cannot be read") + countInLogs("is left out")).isZero();
+    assertThat(countInLogs("cannot be read") + countInLogs("and is skipped")).isZero();
+    // The wording of release 0.7 and older.
+    assertThat(countInLogs("is left out")).isZero();
     assertThat(findDeadLetterFiles()).isNotEmpty().allMatch(file -> file.toFile().length() == 0);
     assertThat(host.live().findValuesAsText("type"))
         .as("one instance for each Machine")

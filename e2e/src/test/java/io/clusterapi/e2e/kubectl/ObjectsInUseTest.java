@@ -198,7 +198,8 @@ class ObjectsInUseTest {
     assertStay(List.of(member));
     for (ObjectNode object : pruned) {
       assertThat(api.get(path(object)).json().path("status").toString())
-          .contains("The protected Cluster late needs this object");
+          .contains(
+              "The deletion of this object is blocked, because the protected Cluster late needs it");
     }
 
     apply(pruned.get(1));

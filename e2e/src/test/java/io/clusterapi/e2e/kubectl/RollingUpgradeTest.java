@@ -54,7 +54,7 @@ class RollingUpgradeTest {
       }
 
       installation.assertNothingFailedOrWasLost();
-      assertThat(installation.countInLogs("learned the schema")).isPositive();
+      assertThat(installation.countInLogs("loaded Avro schema")).isPositive();
     }
   }
 
@@ -68,7 +68,7 @@ class RollingUpgradeTest {
     kubectl.file("note.json", NOTE);
     // kubectl keeps the list of kinds on disk.
     kubectl.ok("api-resources");
-    String refusal = "run: clusterctl upgrade level " + NextBuild.LEVEL;
+    String refusal = "raise the level with: clusterctl upgrade level " + NextBuild.LEVEL;
     assertThat(kubectl.refused("create", "--validate=false", "-f", "note.json"))
         .contains("the kind MachineNote needs feature level", refusal);
     assertThat(kubectl.refused("patch", "md", "c0-md-0", "--type=merge", "-p", SET_NOTE))

@@ -60,7 +60,7 @@ class SafeDeletionTest {
     TestCluster cluster = create("aws", "guarded").awaitReady(1, 1);
     List<String> machines = listMachines(cluster);
     assertThat(refused("annotate -n guarded md/guarded-md-0 " + Protection.ANNOTATION + "=true"))
-        .contains("annotate the Cluster");
+        .contains("set the annotation on the Cluster");
     ok("annotate -n guarded cluster/guarded " + Protection.ANNOTATION + "=true");
     for (String kind : List.of("md", "kcp", "awscluster")) {
       Awaitility.await()

@@ -65,7 +65,7 @@ class ProceduresTest {
 
     String output = reader.with("MACHINE", late).follow("restore.md", "Restore the cluster");
 
-    assertThat(output).containsPattern("Restored: .*lacks the Nodes.*" + late);
+    assertThat(output).containsPattern("Restored: .*does not contain the Nodes.*" + late);
     assertThat(names(demo.awaitReady(1, 2).workerMachines()))
         .containsAll(known)
         .doesNotContain(late);

@@ -219,7 +219,8 @@ class QualificationTest {
   void nothingIsCreatedWithoutConsentOrWithWrongOptions() throws IOException {
     assertThat(qualify(1, "aws", ""))
         .contains("AWSCluster qualify-", "Begin? [y/N]", "not confirmed");
-    assertThat(qualify(1, "aws", "--yes --upgrade-to v1.20.0")).contains("Specify a newer version");
+    assertThat(qualify(1, "aws", "--yes --upgrade-to v1.20.0"))
+        .contains("Set --upgrade-to to a version");
     assertThat(qualify(1, "aws", "--yes --flavor machinepool"))
         .contains("needs a KubeadmControlPlane");
     assertThat(qualify(1, "aws", "--cleanup production"))

@@ -144,7 +144,7 @@ class RolloutsPageTest {
     assertThat(clusterctl(0, "rollout plan" + files))
         .containsPattern("canary +1 +retail/staging +1 +now")
         .containsSubsequence("shop-us", "approval of prod", "shop-eu", "end of freeze sale")
-        .contains("No policy governs 1 cluster: retail/lab", "4 machines in 4 clusters");
+        .contains("No RolloutPolicy applies to 1 cluster: retail/lab", "4 machines in 4 clusters");
     assertThat(clusterctl(0, "rollout plan")).contains("No machines will change");
     assertThat(clusterctl(0, "rollout windows")).containsPattern("retail/sale +region=eu +Frozen");
   }
@@ -166,7 +166,7 @@ class RolloutsPageTest {
         .contains(thaw.toString());
     assertThat(kubectl("get events --field-selector involvedObject.name=fleet"))
         .contains("Warning");
-    assertThat(clusterctl(0, "rollout plan")).contains("has begun", "end of the stop");
+    assertThat(clusterctl(0, "rollout plan")).contains("has begun", "recovery from the failure");
     assertThat(clusterctl(0, "rollout plan -f " + file(""))).doesNotContain("shop-us");
   }
 
@@ -182,7 +182,7 @@ class RolloutsPageTest {
     user.sees(".actions", "Stopped");
     user.capture("rollouts-fleet");
     user.click("shop-eu");
-    user.sees(".sentence", "A change of 1 machine is held");
+    user.sees(".sentence", "A change to 1 machine is held");
     user.sees("[aria-label='Rollout policy']", "Stopped");
     user.clickOn("[aria-label='Pre-flight'] summary");
     user.sees("[data-finding=snapshot]", "snapshot");
@@ -194,7 +194,7 @@ class RolloutsPageTest {
         ".plan",
         "because RolloutPolicy retail/fleet has stopped",
         "stopped in stage canary",
-        "holds the replacements until " + thaw);
+        "delays Machine replacements until " + thaw);
     user.press(Keys.ESCAPE);
     user.open("/#/rollouts");
   }

@@ -38,6 +38,17 @@ class UpgradePageTest {
       window.fetch = (path, options) => (path.endsWith("/upgrades") && failures-- > 0 ? Promise.reject(new Error()) : send(path, options));
       """;
 
+  /** Answers like the gateway does for a user who cannot read the machine templates. */
+  private static final String FORBID_CHECKS =
+      """
+      const send = window.fetch;
+      window.allowChecks = () => (window.fetch = send);
+      const status = JSON.stringify({ kind: "Status", code: 403, message: "awsmachinetemplates is forbidden" });
+      window.fetch = (path, options) => (path.endsWith("/upgrades") && !JSON.parse(options.body).versionOnly
+        ? Promise.resolve(new Response(status, { status: 403, headers: { "content-type": "application/json" } }))
+        : send(path, options));
+      """;
+
   /** Moves the browser's clock, and asks the gateway about the same objects at that time. */
   private static final String TWO_HOURS_LATER =
       """
@@ -71,6 +82,7 @@ class UpgradePageTest {
       user.sees("h1", "Fleet");
       user.open("/#/clusters/" + NAMESPACE + "/lab");
       bothClientsRejectAnUpgradeThatCannotEnd(user);
+      anUpgradeThatCannotBeCheckedNeedsTheUsersChoice(user);
       theUpgradeChangesAPinnedImage(user);
       aWaitHasADeadlineAndThenIsOverdue(user);
       assertThat(user.takeConsole()).isEmpty();
@@ -89,7 +101,7 @@ class UpgradePageTest {
     user.click("Upgrade");
     user.fill("version", NEW);
 
-    user.sees("dialog .plan", rejection, "Set the type to RollingUpdate.");
+    user.sees("dialog .plan", rejection, "Set spec.rollout.strategy.type to RollingUpdate,");
     user.seesCount(SUBMIT + ":disabled", 1);
     user.capture("upgrade-rejected");
     setStrategy("{type: RollingUpdate}");
@@ -100,6 +112,23 @@ class UpgradePageTest {
     user.capture("upgrade-steps");
     user.press(Keys.ESCAPE);
     user.seesCount("dialog", 0);
+  }
+
+  private void anUpgradeThatCannotBeCheckedNeedsTheUsersChoice(Browser user) throws IOException {
+    user.run(FORBID_CHECKS);
+    user.click("Upgrade");
+    user.fill("version", NEW);
+    user.sees("dialog .plan", "is forbidden");
+    user.seesCount(SUBMIT + ":disabled", 1);
+
+    user.choose("checks", "Skip the checks, and set only the version");
+
+    user.sees("dialog", "it has not been checked for problems that could keep it from finishing");
+    user.sees("[data-plan=planned]", "2 machines will be replaced");
+    user.capture("upgrade-unchecked");
+    user.press(Keys.ESCAPE);
+    user.seesCount("dialog", 0);
+    user.run("window.allowChecks();");
   }
 
   private void theUpgradeChangesAPinnedImage(Browser user) throws Exception {

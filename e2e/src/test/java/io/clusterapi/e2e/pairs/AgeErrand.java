@@ -44,7 +44,7 @@ final class AgeErrand implements Action.Errand {
         .map(policy -> policy.at("/status/stages/0"))
         .filter(
             stage ->
-                stage.path("message").asText().contains("for their age or image")
+                stage.path("message").asText().contains("because of their age or image")
                     && stage.has("changeToApprove"))
         .ifPresent(this::approve);
     Instant limit = Instant.now().minus(AGE);

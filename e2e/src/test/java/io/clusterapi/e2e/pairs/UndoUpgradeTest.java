@@ -52,7 +52,7 @@ class UndoUpgradeTest {
   private static void upgradeAndUndo(Site site, Reader reader) throws Exception {
     site.create();
     site.cluster().awaitReady(1, site.allWorkers());
-    assertThat(clusterctl(site, 1, "upgrade undo shop")).contains("no matching verified snapshot");
+    assertThat(clusterctl(site, 1, "upgrade undo shop")).contains("No usable snapshot");
     upgradeBehindABrokenStore(site);
     ApiClient workload =
         ApiClient.of(

@@ -187,8 +187,8 @@ class ForeignClassTest {
     assertThat(clusterctl(0, "describe cluster toy -n " + NAMESPACE))
         .contains("ToyCluster classes/", "ToyControlPlane classes/");
     assertThat(clusterctl(1, "move --dry-run -n " + NAMESPACE))
-        .contains("a kind of a foreign provider");
-    assertThat(clusterctl(1, "delete -c toy")).contains("Nothing would manage Cluster classes/toy");
+        .contains("a kind of a foreign (third-party) provider");
+    assertThat(clusterctl(1, "delete -c toy")).contains("This would leave Cluster classes/toy");
   }
 
   private void changeTemplate() throws Exception {

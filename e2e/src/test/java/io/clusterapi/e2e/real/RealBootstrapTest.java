@@ -241,7 +241,7 @@ class RealBootstrapTest {
 
   /** Answers the two Pods. A sole owner has only partition 0. */
   private static List<String> awaitActiveReplicas() {
-    Pattern share = Pattern.compile("takes partitions \\[(0, )?[1-9]");
+    Pattern share = Pattern.compile("taking over partitions \\[(0, )?[1-9]");
     cluster.until(
         "two Pods have partitions",
         () -> {

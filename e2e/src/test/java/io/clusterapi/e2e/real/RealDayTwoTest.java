@@ -84,9 +84,10 @@ class RealDayTwoTest {
       assertThat(check())
           .doesNotContainPattern("unknown +apis")
           .containsPattern("failed +budgets +PodDisruptionBudget kube-system/dns")
-          .containsPattern("failed +apis +API " + OLD_API + " servicecidrs\\s+v1.37 removes it")
+          .containsPattern(
+              "failed +apis +API " + OLD_API + " servicecidrs\\s+Kubernetes v1.37 removes this API")
           .contains(
-              "requested it at "
+              "requested it from these API servers: "
                   + cluster.controlPlane().get(0).at("/status/nodeRef/name").asText());
     } finally {
       cluster.workload().delete("policy/v1", "PodDisruptionBudget", "kube-system", "dns");

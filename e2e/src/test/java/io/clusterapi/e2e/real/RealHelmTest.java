@@ -180,7 +180,7 @@ class RealHelmTest {
     assertThatThrownBy(() -> deploy("9.0.0", "")).hasMessageContaining("planned again");
     verdict = new HelmWork.Verdict(null, true);
     clusterMetadata = WANTED + ", " + PROTECTED;
-    assertThatThrownBy(() -> deploy("9.0.0", "")).hasMessageContaining("is protected");
+    assertThatThrownBy(() -> deploy("9.0.0", "")).hasMessageContaining("has deletion protection");
     assertThat(records.findLast().orElseThrow().number()).isEqualTo(3);
 
     // A failed attempt with another chart leaves the deployed chart as the one at stake.
@@ -189,7 +189,7 @@ class RealHelmTest {
     assertThatThrownBy(() -> deploy("9.1.0", "")).hasMessageContaining("missing");
     assertThat(records.readChartName(records.findLast().orElseThrow())).isEqualTo("other");
     releaseMetadata = "";
-    assertThatThrownBy(() -> deploy("9.0.0", "")).hasMessageContaining("is protected");
+    assertThatThrownBy(() -> deploy("9.0.0", "")).hasMessageContaining("has deletion protection");
 
     releaseMetadata = ALLOWED;
     deploy("9.0.0", "");

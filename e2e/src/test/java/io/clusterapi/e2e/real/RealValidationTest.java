@@ -94,7 +94,7 @@ class RealValidationTest {
       assertThat(cluster.clusterctl(1, VALIDATE + " --timeout 40s --load-balancer"))
           .contains(
               "clusterapi.io/node-volumes is missing",
-              "No controller provides load balancers",
+              "No controller in the cluster provides load balancers",
               " 2 failed");
     } finally {
       kubectl("apply -f /kind/manifests/default-storage.yaml");

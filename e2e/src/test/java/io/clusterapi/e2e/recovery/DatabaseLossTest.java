@@ -136,7 +136,7 @@ class DatabaseLossTest {
       assertThat(supervisor.restarted()).doesNotHaveDuplicates();
     }
 
-    assertThat(clusterctl(3, RECOVER)).contains("drops Machine", "Held: default/shop");
+    assertThat(clusterctl(3, RECOVER)).contains("removes Machine", "Held: default/shop");
 
     assertThat(stack.ledger().history("shop")).isEqualTo(before);
     shop.scaleWorkers(2);
@@ -192,7 +192,7 @@ class DatabaseLossTest {
       assertThat(supervisor.restarted()).doesNotHaveDuplicates();
     }
 
-    assertThat(clusterctl(0, RECOVER)).contains("a state that it had received");
+    assertThat(clusterctl(0, RECOVER)).containsPattern("an object update that \\S+ had received");
     awaitConsistent(2);
   }
 
@@ -200,7 +200,7 @@ class DatabaseLossTest {
   @Order(6)
   void afterAFalseAlarmTheCommandResumesEverything() throws Exception {
     List<CloudLedger.Entry> before = stack.ledger().history("shop");
-    assertThat(clusterctl(1, RECOVER)).contains("No service has found", "--force");
+    assertThat(clusterctl(1, RECOVER)).contains("no service has detected", "--force");
 
     try (Supervisor supervisor = Supervisor.of(local)) {
       assertThat(clusterctl(0, RECOVER + " --force")).contains("No cluster is held");

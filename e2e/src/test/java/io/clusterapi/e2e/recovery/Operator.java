@@ -23,7 +23,8 @@ final class Operator {
   private static final Duration TIME_TO_JOIN = Duration.ofSeconds(5);
 
   private static final Pattern UNJOINED =
-      Pattern.compile("cannot adopt instance (\\S+) .*(no Node has its providerID|no voting etcd)");
+      Pattern.compile(
+          "cannot adopt instance (\\S+) .*(no Node has this instance's providerID|no voting etcd)");
 
   private static final Pattern MAY_JOIN =
       Pattern.compile(

@@ -128,9 +128,17 @@ class RemediesTest {
     }
     lost.await("a remedy", () -> availability(lost).contains("clusterctl "));
 
+    // The condition names no destructive command. The diagnosis does, once the loss is certain.
+    String describe = String.join(" ", commandOf(availability(lost)).words());
+    lost.await("a restore", () -> clusterctl(NOT_AVAILABLE, describe).contains("snapshot restore"));
+    NamedCommand restore =
+        NamedCommand.in(clusterctl(NOT_AVAILABLE, describe)).stream()
+            .filter(command -> command.words().contains("restore"))
+            .findFirst()
+            .orElseThrow();
+
     // A test has no terminal on which to confirm.
-    String output =
-        clusterctl(0, String.join(" ", commandOf(availability(lost)).words()) + " --yes");
+    String output = clusterctl(0, String.join(" ", restore.words()) + " --yes");
 
     assertThat(output).doesNotContain("Exception");
     lost.awaitReady(1, 0);

@@ -70,7 +70,8 @@ class ServiceHealthTest {
     String text = Files.readString(keys);
     Files.delete(keys);
 
-    awaitTrouble(SERVICE, "the file of capi.secrets.key-file cannot be used (there is no such");
+    awaitTrouble(
+        SERVICE, "the file in the setting capi.secrets.key-file cannot be used (there is no such");
 
     StateFolder.writePrivately(keys, text);
   }
@@ -110,7 +111,7 @@ class ServiceHealthTest {
 
     assertThatThrownBy(() -> stack.api().list("v1", "Secret", "default"))
         .hasMessageContainingAll("capi.secrets.key-file", "another line");
-    awaitTrouble(SERVICE, "Add the key that encrypted them as another line");
+    awaitTrouble(SERVICE, "Add the key that encrypted them to that file as another line");
 
     StateFolder.writePrivately(keys, Files.readString(keys).strip() + "\n" + key);
     await()

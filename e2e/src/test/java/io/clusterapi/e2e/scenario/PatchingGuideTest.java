@@ -88,7 +88,8 @@ class PatchingGuideTest {
       reader.follow(PAGE, "Hold new images back");
       images.publish(3, Map.of());
       goToTheNextWindow();
-      assertThat(status()).contains("spec.images.hold keeps newer images back");
+      assertThat(status())
+          .contains("Newer images are not rolled out, because spec.images.hold is set");
       assertThat(images.running(CANARY)).containsOnly(1);
       assertThat(images.boots(SHOP)).map(OwnImages.Boot::image).containsExactly(0, 0, 1, 1);
       keepThePinAfterAMove();

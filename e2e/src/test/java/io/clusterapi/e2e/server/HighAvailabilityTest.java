@@ -99,9 +99,11 @@ class HighAvailabilityTest {
         .contains("capi.postgres.username", "capi.kafka.username", "Nothing was changed");
     List<Step> steps = Page.read(PAGE).steps("Move the data");
     root.write(SETTINGS, external + "capi.local.kafka.external-address=capi.example.com:9093\n");
-    assertThat(root.fail(steps.get(1).commands().get(0))).contains("only to the embedded broker");
+    assertThat(root.fail(steps.get(1).commands().get(0)))
+        .contains("only to the embedded Kafka broker");
     root.write(SETTINGS, external);
-    assertThat(root.fail("capi install")).contains("is empty, and this server's data is in");
+    assertThat(root.fail("capi install"))
+        .contains("is empty, but this server has existing data in");
 
     follow(one, steps);
 
@@ -151,7 +153,7 @@ class HighAvailabilityTest {
   private void compareKeys() {
     String tokens = "/var/lib/capi/secrets/api-tokens.csv";
     one.root().run("echo $(openssl rand -hex 24),ci,ci >> " + tokens);
-    assertThat(one.root().fail("capi server list")).contains("differs", "api-tokens.csv");
+    assertThat(one.root().fail("capi server list")).contains("different values", "api-tokens.csv");
     two.root().write(tokens, one.root().read(tokens));
     two.root().run("capi server list");
   }

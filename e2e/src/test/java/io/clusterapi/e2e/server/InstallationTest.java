@@ -136,7 +136,8 @@ class InstallationTest {
   void aChangeThatStopsAServiceIsReverted() {
     // Only Kafka's client can judge this value.
     assertThat(admin.fail("sudo capi install --set kafka.retry.backoff.ms=soon"))
-        .contains("exits at each start", "Invalid value soon", "runs with its previous settings");
+        .contains(
+            "exits each time it starts", "Invalid value soon", "runs with its previous settings");
     assertThat(root.eventually("capi status")).doesNotContain("not applied");
   }
 

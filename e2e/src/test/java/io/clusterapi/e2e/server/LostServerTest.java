@@ -162,7 +162,7 @@ class LostServerTest {
         .contains("damaged");
     assertThat(admin.run(RESTORE.formatted("manual.capi", "backup.passphrase") + " --dry-run"))
         .contains("capi.external-url", "AWS_ACCESS_KEY_ID")
-        .doesNotContain("no keys");
+        .doesNotContain("settings or keys");
 
     admin.fail("ls -d /etc/capi || ls -d /var/lib/capi || ls -d /opt/capi || id capi");
     admin.run("sudo dpkg --purge capi");

@@ -50,7 +50,8 @@ class TakeoverTest {
     long installed = idleMegabytes(server, "capi");
 
     System.out.printf("Idle memory: capi up %d MB, installation %d MB%n", launcher, installed);
-    assertThat(admin.fail("package/bin/capi up --detach")).contains("taken over");
+    assertThat(admin.fail("package/bin/capi up --detach"))
+        .contains("capi install imported its data");
     admin.run("rm -r package; sudo capi status; test ! -e /opt/capi/current/notes");
     assertThat(server.root().run("cat /proc/[0-9]*/cmdline || true"))
         .contains("quarkus-run.jar")

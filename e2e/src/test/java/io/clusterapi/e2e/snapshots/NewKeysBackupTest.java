@@ -44,7 +44,8 @@ class NewKeysBackupTest {
 
       old.shop().apply(1, 1);
       assertThat(old.clusterctl(4, "get safety"))
-          .contains("No backup contains these clusters with their current keys: default/shop.");
+          .contains(
+              "No backup contains these clusters with their current credentials: default/shop.");
       old.shop().awaitReady(1, 1);
       Thread.sleep(Duration.ofMinutes(2).toMillis());
 

@@ -49,7 +49,8 @@ class RestoreSafetyTest {
     String machine = nameOf(cluster.controlPlaneMachines().get(0));
 
     new RawApi(stack.local()).forceDelete(TEMPLATE, NAMESPACE, "well-control-plane");
-    assertThat(restore(cluster, 1, "")).contains("Expected AWSMachineTemplate well-control-plane");
+    assertThat(restore(cluster, 1, ""))
+        .contains("The referenced AWSMachineTemplate well-control-plane");
     putTemplate("well-control-plane", "ami: {id: ami-gone}");
     assertThat(restore(cluster, 1, "")).contains("MachineCannotStart", "ami-gone");
     new RawApi(stack.local()).forceDelete(TEMPLATE, NAMESPACE, "well-control-plane");

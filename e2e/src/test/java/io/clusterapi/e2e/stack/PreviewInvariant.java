@@ -36,7 +36,7 @@ final class PreviewInvariant {
   private static final String VOLUMES_OF_VSPHERE = "vSphere CSI driver";
 
   private static final Pattern OTHER_GAPS =
-      Pattern.compile("not be listed|was not listed|has not finished");
+      Pattern.compile("not be listed|not all be listed|were not listed|has not finished");
 
   private final Stack stack;
   private final String cluster;

@@ -53,7 +53,7 @@ class NetworkPluginTest {
   @Test
   void aClusterWaitsForItsPluginAndThenUpgradesAndLeavesNothing() throws Exception {
     List<TestCluster> clusters = CLOUDS.stream().map(NetworkPluginTest::create).toList();
-    clusters.forEach(cluster -> awaitAnswer(cluster, "waits for a CNI plugin on its Node"));
+    clusters.forEach(cluster -> awaitAnswer(cluster, "is waiting for a CNI plugin on its Node"));
     for (TestCluster cluster : clusters) {
       awaitAnswer(cluster, "Problem: No CNI plugin is running in the cluster");
       assertThat(describe(cluster))

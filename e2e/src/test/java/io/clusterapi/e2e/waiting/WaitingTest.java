@@ -138,7 +138,7 @@ class WaitingTest {
     patch("RolloutPolicy", "fleet", "{spec: {gates: [{type: Ready}]}}");
     seesHold(Cause.Approval);
     advice.follow(Fix.Approve, Cause.PreflightFailed);
-    assertThat(run(0, UPGRADE + " --dry-run")).contains("has a gate that cannot pass");
+    assertThat(run(0, UPGRADE + " --dry-run")).contains("has a health gate that cannot pass");
     seesHold(Cause.PreflightFailed);
     // The workers are a change of their own, which would need another approval.
     patch("RolloutPolicy", "fleet", "{spec: {stages: [{name: all, clusterSelector: {}}]}}");
@@ -148,7 +148,7 @@ class WaitingTest {
     sees(Cause.GateUnknown, SOON, true);
     assertThat(joined(status()))
         .contains(
-            "Warning: spec.gates names the condition Ready", "a health gate: Ready is missing");
+            "Warning: spec.gates lists the condition Ready", "a health gate: Ready is missing");
     advice.edit(Fix.CorrectGates, "{spec: {gates: [{type: Remediating}]}}", Cause.GateClosed);
     sees(Cause.GateClosed, SOON, true);
     advice.follow(Fix.SkipCluster, Cause.None);

@@ -47,7 +47,7 @@ public final class ReloadedFiles<T> implements Supplier<T> {
 
     @Override
     public String plainWords() {
-      return "the file of %s cannot be used (%s)"
+      return "the file in the setting %s cannot be used (%s)"
           .formatted(
               key,
               PlainWords.known(getCause())
@@ -123,8 +123,8 @@ public final class ReloadedFiles<T> implements Supplier<T> {
             why ->
                 new HealthIndicator.Trouble(
                     key,
-                    ("The service still uses the previous content, because %s. Fix the"
-                            + " file before a restart.")
+                    ("The service still uses the file's previous content, because %s."
+                            + " Fix the file before the service restarts.")
                         .formatted(why.plainWords())));
   }
 

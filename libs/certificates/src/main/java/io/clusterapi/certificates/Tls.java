@@ -77,7 +77,7 @@ public final class Tls {
     PublicKey certified = Pem.certificate(chainPem).getPublicKey();
     PrivateKey key = Pem.privateKey(keyPem, certified);
     if (!isPair(certified, key)) {
-      throw new PkiException("the private key belongs to another certificate");
+      throw new PkiException("the private key does not match the certificate");
     }
   }
 

@@ -31,7 +31,7 @@ public final class ServerWait {
       for (var away = attempt.get(); away.isPresent(); away = attempt.get()) {
         if (System.nanoTime() - nextLog >= 0) {
           nextLog = System.nanoTime() + LOG_AGAIN.toNanos();
-          log.accept(away.get() + ". This service waits until it is available");
+          log.accept(away.get() + ". This service waits until that server is available");
         }
         if (stopped
             .copy()

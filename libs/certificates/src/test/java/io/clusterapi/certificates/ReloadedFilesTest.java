@@ -51,7 +51,7 @@ class ReloadedFilesTest {
     assertThat(troubles(file))
         .singleElement()
         .asString()
-        .contains("the file of capi.some.file cannot be used (its content is invalid")
+        .contains("the file in the setting capi.some.file cannot be used (its content is invalid")
         .doesNotContain("hunter2", folder.toString());
     assertThat(troubles(folder.resolve("of-another-service"))).isEmpty();
     Files.delete(file);

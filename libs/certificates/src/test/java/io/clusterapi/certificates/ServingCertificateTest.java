@@ -25,6 +25,6 @@ class ServingCertificateTest {
             CertificateAuthority.create("old", Instant.now()).keyPem());
 
     assertThatThrownBy(() -> new ServingCertificate("setting", certificate, key))
-        .hasMessageContaining("the private key belongs to another certificate");
+        .hasMessageContaining("the private key does not match the certificate");
   }
 }

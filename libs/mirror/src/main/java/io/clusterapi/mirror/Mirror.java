@@ -217,7 +217,7 @@ public final class Mirror implements AutoCloseable {
       if (converted.size() < records.size()) {
         unreadable += records.size() - converted.size();
         LOG.warning(
-            "The mirror skipped %d unreadable records of %s, the last at %s"
+            "The mirror skipped %d unreadable records of partition %s. The last unreadable record is at %s"
                 .formatted(records.size() - converted.size(), partition, reason));
       }
       copies.addAll(converted);

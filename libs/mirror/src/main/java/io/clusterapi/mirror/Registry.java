@@ -128,7 +128,11 @@ final class Registry {
       return answer.path("id").asInt();
     }
     String message =
-        answer.path("message").asText("no ID; check that the address is that of Confluent's API");
+        answer
+            .path("message")
+            .asText(
+                "the response has no schema ID; check that the address points to a Confluent-compatible"
+                    + " schema registry API");
     throw new Failure(
         "The registry %s answered %d for the subject %s: %s"
             .formatted(

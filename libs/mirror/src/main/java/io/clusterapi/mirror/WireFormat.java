@@ -33,7 +33,7 @@ final class WireFormat {
     Class<?> type = CrashGuard.ofProcess().read(record, () -> codec.decode(value).getClass());
     // A broken value would stop every consumer of the copy.
     if (!topic.records().contains(type)) {
-      throw new EventCodec.UnreadableEvent("the record belongs to another topic");
+      throw new EventCodec.UnreadableEvent("the record's type does not belong in this Kafka topic");
     }
     // Clients derive the subject from the name in Kafka.
     int id =

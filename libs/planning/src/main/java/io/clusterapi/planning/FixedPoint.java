@@ -44,7 +44,12 @@ public final class FixedPoint {
       for (Actor actor : round) {
         if (++steps > limit) {
           throw new AssertionError(
-              "no fixed point after " + limit + " steps, seed " + seed + ", story " + story);
+              "the controllers were still making changes after "
+                  + limit
+                  + " steps (random seed "
+                  + seed
+                  + "); they made changes in this order: "
+                  + story);
         }
         boolean changed = actor.step().getAsBoolean();
         if (changed) {

@@ -51,7 +51,7 @@ class FixedPointTest {
         new FixedPoint(List.of(new Actor("flipper", () -> true)), NOTHING_TO_CHECK, 50);
     assertThatThrownBy(() -> flipping.run(7))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("no fixed point after 50 steps, seed 7");
+        .hasMessageContaining("still making changes after 50 steps (random seed 7)");
   }
 
   @Test

@@ -36,7 +36,7 @@ public record DatabaseAddress(
               .formatted(
                   url.contains(",")
                       ? ", which must point to the primary server"
-                      : ", and ?NAME=VALUE&NAME=VALUE for parameters"));
+                      : ", optionally followed by ?NAME=VALUE&NAME=VALUE for parameters"));
     }
     String host = parts.group(3);
     return new DatabaseAddress(

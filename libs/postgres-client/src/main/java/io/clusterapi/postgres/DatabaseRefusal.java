@@ -37,36 +37,39 @@ public final class DatabaseRefusal {
       return null;
     }
     if (said.contains("certification path") || said.contains("PKIX")) {
-      return "its certificate is not signed by a trusted CA. Set capi.postgres.tls.ca to the"
-          + " PEM file with the CA certificate.";
+      return "the server's certificate is not signed by a trusted CA."
+          + " Set capi.postgres.tls.ca to the PEM file with the CA certificate.";
     }
     if (said.contains("could not be verified by hostnameverifier") || said.contains("hostname")) {
-      return "its certificate does not match the host name. Use one of the certificate's"
-          + " names in capi.postgres.url, or set capi.postgres.tls.mode to verify-ca.";
+      return "the server's certificate does not match the host name."
+          + " Use one of the certificate's names in capi.postgres.url, or set capi.postgres.tls.mode"
+          + " to verify-ca.";
     }
     if (said.contains("does not support SSL")) {
-      return "it does not support TLS, which capi.postgres.tls.mode=%s requires."
+      return "the server does not support TLS, which capi.postgres.tls.mode=%s requires."
           .formatted(settings.mode().text());
     }
     if (said.contains("valid client certificate") || said.contains("fatal alert")) {
       return settings.certificate() == null
-          ? "it requires a client certificate. Set capi.postgres.tls.certificate and"
-              + " capi.postgres.tls.key."
-          : "it rejects the client certificate of capi.postgres.tls.certificate (%s)."
+          ? "the server requires a client certificate."
+              + " Set capi.postgres.tls.certificate and capi.postgres.tls.key."
+          : "the server rejects the client certificate in capi.postgres.tls.certificate (%s)."
               .formatted(said);
     }
     return switch (state) {
       case "28P01" ->
-          ("it rejects the password of user %s. Check capi.postgres.username and"
-                  + " capi.postgres.password-file or capi.postgres.password.")
+          ("the server rejects the password of user %s."
+                  + " Check capi.postgres.username and capi.postgres.password-file or capi.postgres.password.")
               .formatted(settings.username());
       case "28000" ->
-          ("it denies access to user %s (%s). Check capi.postgres.username and"
-                  + " capi.postgres.tls.mode, which is %s.")
+          ("the server denies access to user %s (%s)."
+                  + " Check capi.postgres.username and capi.postgres.tls.mode, which is %s.")
               .formatted(settings.username(), said, settings.mode().text());
-      case "3D000" -> "it has no database of that name. Create it, or change capi.postgres.url.";
+      case "3D000" ->
+          "the server has no database with the name given in capi.postgres.url."
+              + " Create the database, or change capi.postgres.url.";
       case "42704" ->
-          "it does not recognize a parameter in capi.postgres.url (%s). Remove the parameter."
+          "the server does not recognize a parameter in capi.postgres.url (%s). Remove the parameter."
               .formatted(said);
       // The server wants a login that this client cannot give.
       case "08004" -> said + " (capi.postgres.*)";

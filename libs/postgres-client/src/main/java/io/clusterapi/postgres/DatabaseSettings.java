@@ -92,7 +92,7 @@ public record DatabaseSettings(
     for (String schema : new String[] {"search_path", "currentSchema"}) {
       if (parameters.containsKey(schema)) {
         throw new WrongSetting(
-            "capi.postgres.url has %s; the schema is chosen by capi.postgres.schema."
+            "capi.postgres.url must not have the parameter %s; set the schema with capi.postgres.schema."
                 .formatted(schema));
       }
     }

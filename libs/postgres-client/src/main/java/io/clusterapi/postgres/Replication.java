@@ -13,9 +13,10 @@ public final class Replication {
       """;
 
   public static final String WARNING =
-      "PostgreSQL replicates asynchronously. A failover may lose the latest changes, and all"
-          + " clusters are then held. Set synchronous_standby_names, or synchronous_mode in Patroni,"
-          + " and keep synchronous_commit on.";
+      "PostgreSQL replicates asynchronously."
+          + " A failover may lose the latest changes, and all clusters are then held (not reconciled"
+          + " until they are released). Set synchronous_standby_names, or synchronous_mode in"
+          + " Patroni, and keep synchronous_commit on.";
 
   private Replication() {}
 }

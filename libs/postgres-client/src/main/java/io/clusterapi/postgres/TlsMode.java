@@ -25,7 +25,7 @@ public enum TlsMode {
         .orElseThrow(
             () ->
                 new WrongSetting(
-                    "%s is %s; it can be %s."
+                    "%s is %s; it must be one of %s."
                         .formatted(
                             setting,
                             name,

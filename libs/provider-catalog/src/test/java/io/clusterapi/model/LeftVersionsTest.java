@@ -38,7 +38,8 @@ class LeftVersionsTest {
   void theCoreGroupAndUnknownVersionsAreRefused() {
     for (String entry : List.of(Groups.CLUSTER, Groups.INFRASTRUCTURE + "/v1alpha1", "infra")) {
       assertThatThrownBy(() -> LeftVersions.parse(entry))
-          .hasMessageContaining("capi.host.left-versions: cannot leave \"" + entry + "\"");
+          .hasMessageContaining(
+              "capi.host.left-versions: \"" + entry + "\" is not one of the APIs");
     }
   }
 

@@ -28,10 +28,10 @@ class UnservedKindsTest {
   @Test
   void theConditionOfAReferenceGivesTheAdvice() {
     assertThat(UnservedKinds.explain(Groups.BOOTSTRAP, "EKSConfig"))
-        .contains("use a NodeadmConfig", "or run its provider");
+        .contains("use a NodeadmConfig", "or run the kind's provider");
     assertThat(UnservedKinds.explain(Groups.BOOTSTRAP, "OddConfig"))
         .isEqualTo(
-            "no provider serves OddConfig; run its provider and bridge-svc in a host cluster");
+            "no provider serves OddConfig; run the kind's provider and bridge-svc in a Kubernetes cluster (the host cluster)");
   }
 
   @Test

@@ -73,7 +73,7 @@ public class ChannelAccess implements HealthIndicator {
         List<String> found = permissions.findDenied(topics, groups, SOON);
         if (!found.isEmpty() && !found.equals(denied)) {
           LOG.warnf(
-              "An ACL is missing: Kafka does not permit %s. To list all ACLs: capi topics",
+              "An ACL is missing: Kafka does not permit %s. To list all required ACLs, run: capi topics",
               String.join(", ", found));
         }
         denied = found;

@@ -23,7 +23,7 @@ public class HealthIndicators {
     this.indicators = indicators;
     this.config = config;
     Gauge.builder("capi.health.troubles", () -> troubles().size())
-        .description("Functions of this process that are failing; see /q/health for the cause")
+        .description("Number of failing health checks in this process; see /q/health for the cause")
         .register(metrics);
   }
 

@@ -57,7 +57,8 @@ public final class InternalToken {
     int shortest = tokens.stream().mapToInt(String::length).min().orElse(0);
     if (shortest < SHORTEST) {
       throw new IllegalStateException(
-          "a line has %d characters, expected at least %d".formatted(shortest, SHORTEST));
+          "a line has %d characters, but each token must have at least %d"
+              .formatted(shortest, SHORTEST));
     }
     return tokens;
   }

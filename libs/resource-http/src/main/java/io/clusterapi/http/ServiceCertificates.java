@@ -63,7 +63,7 @@ public class ServiceCertificates implements HealthIndicator {
             Gauge.builder(
                     "capi.plane.certificate.end.timestamp.seconds",
                     () -> expiry.get().map(end -> (double) end.getEpochSecond()).orElse(Double.NaN))
-                .description("When a certificate of the management plane expires")
+                .description("Expiry time of a management plane certificate")
                 .tag("certificate", name)
                 .register(metrics));
   }
@@ -105,7 +105,8 @@ public class ServiceCertificates implements HealthIndicator {
         return Optional.of(
             new Trouble(
                 "certificates",
-                "The certificate of %s expired at %s. Renew it, as the runbook CapiPlaneCertificateExpires describes."
+                ("The certificate in the setting %s expired at %s."
+                        + " To renew it, follow the runbook CapiPlaneCertificateExpires.")
                     .formatted(key, expiry.get())));
       }
     }

@@ -290,7 +290,8 @@ public class ServiceClient {
       return Future.failedFuture(
           new Failure(
               Problem.OwnerUnknown,
-              addressKey(owner) + " is not set. Set it to the address of that service",
+              addressKey(owner)
+                  + " is not set. Set it to the address of the service that owns the object",
               null));
     }
     Future<WholeAnswer> sent = Future.failedFuture(new ConnectException("no address was tried"));
@@ -309,7 +310,8 @@ public class ServiceClient {
                 Future.failedFuture(
                     new Failure(
                         Problem.OwnerAway,
-                        "the service that owns it does not answer: " + PlainWords.of(failure),
+                        "the service that owns the object does not answer: "
+                            + PlainWords.of(failure),
                         failure)))
         .map(answer -> new Reply(answer.code(), parse(answer.body())));
   }
@@ -392,8 +394,8 @@ public class ServiceClient {
               new Failure(
                   Problem.Refused,
                   target
-                      + ": services never access ServiceAccounts or RBAC objects; correct the"
-                      + " reference",
+                      + ": the management plane's services are not allowed to access ServiceAccounts or RBAC"
+                      + " objects; reference an object of another kind",
                   null));
     }
     return Uni.createFrom()
@@ -420,7 +422,7 @@ public class ServiceClient {
   }
 
   private static Failure unexpected(Target target, Reply reply) {
-    String plain = "the service that owns it answered " + reply.code();
+    String plain = "the service that owns the object answered with HTTP status " + reply.code();
     // The refusal of a Secret may quote the Secret.
     String message =
         target.kind().type() == Secret.class ? plain : reply.body().path("message").asText(plain);
@@ -442,7 +444,9 @@ public class ServiceClient {
     } catch (IOException e) {
       // The parser's message quotes the answer, which may be a Secret.
       throw new Failure(
-          Problem.OwnerFailed, "the response of the service that owns it is not JSON", null);
+          Problem.OwnerFailed,
+          "the response from the service that owns the object is not JSON",
+          null);
     }
   }
 

@@ -97,8 +97,8 @@ class ServiceContact implements Contact {
         ? Optional.of(
             new HealthIndicator.Trouble(
                 "services",
-                ("This process cannot reach %s, so another process has taken over its work. Check"
-                        + " the network between the two.")
+                ("This process cannot reach %s, so another replica has taken over its work."
+                        + " Check the network between this process and the unreachable service.")
                     .formatted(peer)))
         : Optional.empty();
   }

@@ -20,7 +20,7 @@ public class ServiceHeap implements HealthIndicator {
             config.getOptionalValue("quarkus.application.name", String.class).orElse("The service"),
             "the memory limit of its Pod, or capi.local.heap in a local stack");
     Gauge.builder("capi.heap.short", () -> trouble().isPresent() ? 1 : 0)
-        .description("1 while this process is short of heap; /q/health has the figures")
+        .description("1 while this process is low on heap memory; see /q/health for details")
         .register(metrics);
   }
 

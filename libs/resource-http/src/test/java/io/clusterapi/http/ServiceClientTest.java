@@ -83,9 +83,9 @@ class ServiceClientTest {
   @Test
   void noFailureQuotesASecret() {
     assertThat(fail(answering(422, "{\"message\":\"hunter2\"}").create(SECRET)))
-        .hasMessage("Secret s: the service that owns it answered 422");
+        .hasMessage("Secret s: the service that owns the object answered with HTTP status 422");
     assertThat(fail(answering(200, "hunter2").secret("a", "s")))
-        .hasMessage("Secret s: the response of the service that owns it is not JSON")
+        .hasMessage("Secret s: the response from the service that owns the object is not JSON")
         .hasNoCause();
   }
 

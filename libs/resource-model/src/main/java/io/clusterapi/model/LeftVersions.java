@@ -64,8 +64,8 @@ public record LeftVersions(SortedSet<String> apiVersions, boolean helm) {
               .toList();
       if (matches.isEmpty() && !entry.isEmpty()) {
         throw new IllegalArgumentException(
-            ("%s: cannot leave \"%s\" to the host cluster; choose from %s, with or without the"
-                    + " version")
+            ("%s: \"%s\" is not one of the APIs that the host Kubernetes cluster can serve instead of"
+                    + " the management plane; choose from %s, with or without the version")
                 .formatted(KEY, entry, String.join(", ", leavable())));
       }
       left.addAll(matches);

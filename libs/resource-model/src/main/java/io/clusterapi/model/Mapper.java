@@ -104,7 +104,11 @@ public final class Mapper {
       return JSON.treeToValue(tree, type);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          "cannot read " + type.getSimpleName() + " at " + path(e) + ": it has an unexpected type",
+          "cannot read "
+              + type.getSimpleName()
+              + ": the value at "
+              + path(e)
+              + " has an unexpected type",
           e);
     }
   }

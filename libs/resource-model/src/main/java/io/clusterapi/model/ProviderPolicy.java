@@ -90,7 +90,7 @@ public final class ProviderPolicy {
                     commented.length > 1 ? commented[1] : ""));
       } else {
         throw new IllegalArgumentException(
-            "This line does not define a permission of a feature: " + line);
+            "This line of the provider's policy file is not a valid permission entry: " + line);
       }
     }
   }

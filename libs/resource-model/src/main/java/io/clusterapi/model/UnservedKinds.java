@@ -63,8 +63,8 @@ public final class UnservedKinds {
   /** The message about a foreign kind for which bridge-svc has published nothing. */
   public static String explain(String group, String kind) {
     return refusal(group, kind)
-            .map(advice -> advice + ", or ")
+            .map((advice) -> advice + ", or ")
             .orElse("no provider serves " + kind + "; ")
-        + "run its provider and bridge-svc in a host cluster";
+        + "run the kind's provider and bridge-svc in a Kubernetes cluster (the host cluster)";
   }
 }

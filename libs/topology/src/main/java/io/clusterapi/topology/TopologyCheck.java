@@ -101,7 +101,9 @@ public final class TopologyCheck {
         errors.add(
             FieldError.forbidden(
                 path + ".replicas",
-                "must not be set: the class " + name + " has the autoscaler's annotations"));
+                "must not be set: the worker class "
+                    + name
+                    + " has the autoscaler's annotations, so the autoscaler manages the replicas"));
       }
     }
   }
@@ -160,7 +162,11 @@ public final class TopologyCheck {
       errors.add(
           FieldError.forbidden(
               PATH + "classRef",
-              "the Cluster has a " + kind + ", but this class has a " + template));
+              "the Cluster references an object of kind "
+                  + kind
+                  + ", but this ClusterClass has a template of kind "
+                  + template
+                  + "; choose a class whose templates match the Cluster's kinds"));
     }
   }
 
@@ -193,7 +199,7 @@ public final class TopologyCheck {
       String problem =
           VersionCorrection.findDowngrade(wanted, machines)
               .orElse(
-                  "cannot be downgraded from %s%s; keep that version"
+                  "cannot be downgraded from %s%s; keep the current version"
                       .formatted(stored, patchRevert ? ", because the upgrade has completed" : ""));
       // Only a control plane with Machines has snapshots.
       return Optional.of(
@@ -253,7 +259,12 @@ public final class TopologyCheck {
       if (spec.kubernetesVersions != null && !spec.kubernetesVersions.contains(topology.version)) {
         errors.add(
             FieldError.forbidden(
-                "spec.kubernetesVersions", "Cluster " + name + " has version " + topology.version));
+                "spec.kubernetesVersions",
+                "must include "
+                    + topology.version
+                    + ", because Cluster "
+                    + name
+                    + " uses that version"));
       }
     }
     return errors;
@@ -279,7 +290,9 @@ public final class TopologyCheck {
     missing.forEach(
         name ->
             errors.add(
-                FieldError.forbidden("spec." + kind.path(), user + " uses the class " + name)));
+                FieldError.forbidden(
+                    "spec." + kind.path(),
+                    user + " uses the class " + name + ", so the class cannot be removed")));
     return errors;
   }
 }

@@ -110,7 +110,8 @@ public final class WorkloadConnection implements AutoCloseable {
       }
     } catch (DecodeException e) {
       throw new WorkloadException(
-          WorkloadException.Problem.OTHER, "the API server's ConfigMap is not a JSON object");
+          WorkloadException.Problem.OTHER,
+          "the API server's response to a ConfigMap request is not a JSON object");
     }
     return data;
   }

@@ -37,7 +37,7 @@ public final class AsyncApi {
   private static final Map<String, String> CLOUD_EVENT =
       Map.of(
           "ce_specversion", "Always 1.0.",
-          "ce_id", "Equal ids are the same event sent again.",
+          "ce_id", "Records with the same id are the same event, sent again.",
           "ce_type", "Full name of the Avro record, or tombstone.",
           "ce_source", "The service, for example /capi/machine-svc.",
           "ce_subject", "kind/namespace/name of the object.",
@@ -52,16 +52,17 @@ public final class AsyncApi {
           "capi-dry-run",
           "true checks the objects without storing them; the default is false.",
           "capi-id",
-          "A repeat with the same id, key and content changes nothing for 15 days.",
+          "A repeated submission with the same id, key and content is ignored for 15 days.",
           "capi-namespace",
-          "Namespace for objects without one; default if absent.");
+          "Namespace for objects that do not specify one. Without this header, the namespace default is used.");
 
   /** Meaning of the record key on topics whose keys do not identify an object. */
   private static final Map<Topic, String> OTHER_KEYS =
       Map.of(
           Topics.MANIFESTS,
-              "namespace/cluster is best, since only submissions with one key keep their order."
-                  + " The results have the same key, and the same submission id unless the record has an id of its own",
+              "Use namespace/cluster, because only submissions with the same key are processed in order."
+                  + " The results have the same key."
+                  + " They also have the same submission id, unless the record has an id of its own",
           Topics.MANIFEST_RESULTS, "The key of the submission, or its topic-partition-offset",
           Topics.AUDIT, "The user");
 
@@ -217,7 +218,8 @@ public final class AsyncApi {
       case STATE ->
           "State: a record is the whole state of one object, the latest revision wins; a null value means that the object is deleted.";
       case COMMAND ->
-          "Commands: each requests an action from the only owner of a kind, once per id.";
+          "Commands: each record requests an action from the service that owns the kind."
+              + " The action runs once per id.";
       case LOG -> "Log: events or submissions, kept for a week.";
     };
   }
@@ -278,7 +280,9 @@ public final class AsyncApi {
   }
 
   private static ObjectNode objectKey() {
-    ObjectNode bindings = key("namespace/cluster/kind/name; an empty cluster stands for none");
+    ObjectNode bindings =
+        key(
+            "namespace/cluster/kind/name; the cluster part is empty if the object belongs to no cluster");
     ((ObjectNode) bindings.at("/kafka/key")).put("pattern", "^[^/]*/[^/]*/[^/]+/[^/]*$");
     return bindings;
   }
@@ -313,7 +317,8 @@ public final class AsyncApi {
                 "capi-revision",
                 "Revision of the sending service, decimal. It also orders tombstones.",
                 "capi-store",
-                "ID of the sending service's database tables; absent before release 0.8. Revisions start over with a new one.",
+                "ID of the sending service's database tables; absent before release 0.8."
+                    + " Revisions start over when this ID changes.",
                 "capi-infrastructure-kind",
                 "Kind of infrastructure that the Cluster, Machine, MachineDeployment or KubeadmControlPlane refers to, such as AWSCluster; absent without a reference.",
                 "capi-deleted-uid",
@@ -324,7 +329,9 @@ public final class AsyncApi {
   private static ObjectNode submission() {
     ObjectNode schema =
         object(
-            "Headers of a manifest that is sent as text. The gateway rejects a misspelled one. Any other header that begins with capi- gets a warning.");
+            "Headers of a manifest that is sent as text."
+                + " The gateway rejects a submission with a misspelled header."
+                + " Any other header that begins with capi- causes a warning.");
     schema.set("properties", strings(SUBMISSION));
     return schema;
   }

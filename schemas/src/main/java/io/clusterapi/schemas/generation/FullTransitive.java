@@ -32,7 +32,8 @@ public final class FullTransitive {
       Schema now = byName.get(old.getFullName());
       if (now == null) {
         problems.add(
-            "%s was released but is on no topic: its records may still be stored. Keep it in the catalogue"
+            ("%s was released, but no topic uses it now."
+                    + " Its records may still be stored, so keep the schema in the topic catalog")
                 .formatted(name(old)));
         continue;
       }
@@ -59,7 +60,9 @@ public final class FullTransitive {
         .forEach(
             found ->
                 problems.add(
-                    "%s: %s the released %s: %s at %s (%s). Add fields with a default, keep names and types, give new meanings new fields"
+                    ("%s: %s the released %s: %s at %s (%s)."
+                            + " Give each new field a default, do not change existing names or types, and add a new"
+                            + " field instead of changing a field's meaning")
                         .formatted(
                             released.getName(),
                             verdict,

@@ -77,7 +77,8 @@ public final class CrashGuard {
       return guard;
     } catch (IOException e) {
       LOG.warning(
-          "Records that crash this process cannot be detected. Check that %s is writable: %s"
+          ("This process cannot track which Kafka record it is reading, so it cannot skip a record"
+                  + " that makes it crash. Check that %s is writable: %s")
               .formatted(log.file().getParent(), e.getMessage()));
       return new CrashGuard();
     }
@@ -121,7 +122,7 @@ public final class CrashGuard {
     if (crashes.getOrDefault(id, 0) >= MAX_CRASHES) {
       throw new FatalRecord(
           "the consumer ran out of memory twice while it read this record; publish a smaller"
-              + " record, or raise the heap and republish this one");
+              + " record, or increase the consumer's heap size and publish this record again");
     }
     for (int cell = 0; cell < READINGS; cell++) {
       if (cells.get(cell) == EMPTY) {

@@ -69,7 +69,8 @@ public final class KafkaConnection {
     ca.ifPresent(file -> trust(read("tls.ca", file)));
     if (certificate.isPresent() != key.isPresent()) {
       throw new WrongSetting(
-          "%stls.certificate and %stls.key belong together: set both, or none for no client certificate."
+          ("%stls.certificate and %stls.key must be set together: set both, or neither to use no"
+                  + " client certificate.")
               .formatted(PREFIX, PREFIX));
     }
     if (certificate.isPresent()) {
@@ -101,12 +102,14 @@ public final class KafkaConnection {
     requireOneOf("security-protocol", set.get(), PROTOCOLS);
     if (encrypted && !set.get().endsWith("SSL")) {
       throw new WrongSetting(
-          "%ssecurity-protocol is %s, which does not use the files of %stls.*: set it to %s, or take the files away."
+          ("%ssecurity-protocol is %s, so the %stls.* settings would be ignored: set the protocol"
+                  + " to %s, or remove the TLS settings.")
               .formatted(PREFIX, set.get(), PREFIX, user ? "SASL_SSL" : "SSL"));
     }
     if (user && !set.get().startsWith("SASL")) {
       throw new WrongSetting(
-          "%ssecurity-protocol is %s, which does not use %susername: set it to SASL_SSL, or take the user away."
+          ("%ssecurity-protocol is %s, so %susername would be ignored: set the protocol to"
+                  + " SASL_SSL, or remove the username setting.")
               .formatted(PREFIX, set.get(), PREFIX));
     }
     return set;
@@ -140,7 +143,7 @@ public final class KafkaConnection {
             .orElseThrow(
                 () ->
                     new WrongSetting(
-                        "%ssasl.mechanism is OAUTHBEARER: set %soauth.token-endpoint to the address that gives out tokens."
+                        "%ssasl.mechanism is OAUTHBEARER: set %soauth.token-endpoint to the URL that issues tokens."
                             .formatted(PREFIX, PREFIX)));
     allow(endpoint);
     properties.put("sasl.oauthbearer.token.endpoint.url", endpoint);
@@ -205,7 +208,8 @@ public final class KafkaConnection {
   private static void requireOneOf(String key, String value, List<String> known) {
     if (!known.contains(value)) {
       throw new WrongSetting(
-          "%s%s is %s; it can be %s.".formatted(PREFIX, key, value, String.join(", ", known)));
+          "%s%s is %s; it must be one of %s."
+              .formatted(PREFIX, key, value, String.join(", ", known)));
     }
   }
 

@@ -39,7 +39,7 @@ public final class KafkaRefusal {
       String text = cause.toString();
       login |= cause instanceof JwtRetrieverException || cause instanceof LoginException;
       if (login && NO_ANSWER.matcher(text).find()) {
-        return Optional.of("The server of capi.kafka.oauth.token-endpoint does not answer");
+        return Optional.of("The server at capi.kafka.oauth.token-endpoint does not answer");
       }
       if (cause instanceof ConfigException && UNRESOLVED.matcher(text).find()) {
         return Optional.of(
@@ -47,7 +47,7 @@ public final class KafkaRefusal {
                 .formatted(client.get("bootstrap.servers")));
       }
       if (cause instanceof InvalidReplicationFactorException && text.contains("currently fenced")) {
-        return Optional.of("The brokers are starting");
+        return Optional.of("The Kafka brokers are starting");
       }
     }
     return Optional.empty();
@@ -76,15 +76,17 @@ public final class KafkaRefusal {
 
   private static String sentence(Throwable cause, String servers, Map<String, ?> client) {
     if (cause instanceof UnsupportedSaslMechanismException) {
-      return "%s does not take capi.kafka.sasl.mechanism=%s: %s"
+      return "%s does not accept capi.kafka.sasl.mechanism=%s: %s"
           .formatted(servers, client.get("sasl.mechanism"), cause.getMessage());
     }
     if (cause instanceof SaslAuthenticationException) {
-      return "%s refuses the user of capi.kafka.username: %s. Check it, capi.kafka.password-file and capi.kafka.sasl.mechanism."
+      return ("%s rejects the user in capi.kafka.username: %s."
+              + " Check that setting, capi.kafka.password-file and capi.kafka.sasl.mechanism.")
           .formatted(servers, withoutStop(cause));
     }
     if (cause instanceof JwtRetrieverException || cause instanceof LoginException) {
-      return "capi.kafka.oauth.token-endpoint gives out no token (%s). Check the address, capi.kafka.username and capi.kafka.password-file."
+      return ("capi.kafka.oauth.token-endpoint did not issue a token (%s)."
+              + " Check the address, capi.kafka.username and capi.kafka.password-file.")
           .formatted(innermost(cause));
     }
     if (cause instanceof SslAuthenticationException || cause instanceof SSLException) {
@@ -95,16 +97,17 @@ public final class KafkaRefusal {
           .formatted(servers, describeDenied(cause));
     }
     if (TopicCreation.isRejectedSetting(cause)) {
-      return "%s rejects the settings of a topic: %s. Change the broker's policy, or create the topics yourself with settings that it accepts. To list them: capi topics"
+      return ("%s rejects the settings of a topic: %s."
+              + " Change the broker's policy, or create the topics yourself with settings that the"
+              + " broker accepts. To list the topics: capi topics")
           .formatted(servers, withoutStop(cause));
     }
     if (cause instanceof InvalidReplicationFactorException) {
-      return "%s has fewer brokers than capi.kafka.replication asks for: %s"
+      return "%s has fewer brokers than capi.kafka.replication requires: %s"
           .formatted(servers, cause.getMessage());
     }
     if (cause instanceof ConfigException) {
-      return "Kafka's client does not take its settings (capi.kafka.*, kafka.*): "
-          + cause.getMessage();
+      return "The Kafka client rejects its settings (capi.kafka.*, kafka.*): " + cause.getMessage();
     }
     return null;
   }
@@ -129,20 +132,26 @@ public final class KafkaRefusal {
   /** Kafka's client has one exception for all TLS failures, so its words choose the advice. */
   private static String tls(String reason, String servers, Map<String, ?> client) {
     if (reason.contains("certification path") || reason.contains("PKIX")) {
-      return "%s shows a certificate of an authority that is not trusted. Set capi.kafka.tls.ca to the PEM file with the authority's certificate."
+      return ("%s presents a certificate that is not signed by a trusted CA."
+              + " Set capi.kafka.tls.ca to the PEM file with the CA certificate.")
           .formatted(servers);
     }
     if (reason.contains("No subject alternative") || reason.contains("No name matching")) {
-      return "%s shows a certificate for other names (%s). Use a name of the certificate in capi.kafka.bootstrap-servers, and in the broker's advertised.listeners."
+      return ("%s presents a certificate that does not match the host name (%s)."
+              + " Use one of the certificate's names in capi.kafka.bootstrap-servers, and in the"
+              + " broker's advertised.listeners.")
           .formatted(servers, reason);
     }
     if (reason.contains("unrecognized SSL message") || reason.contains("not an SSL/TLS record")) {
-      return "%s does not speak TLS on that port. Use its TLS port in capi.kafka.bootstrap-servers, or another capi.kafka.security-protocol than %s."
+      return ("%s does not speak TLS on that port."
+              + " Use its TLS port in capi.kafka.bootstrap-servers, or change"
+              + " capi.kafka.security-protocol, which is %s.")
           .formatted(servers, client.get("security.protocol"));
     }
     if (reason.contains("fatal alert")) {
       return client.containsKey("ssl.keystore.type")
-          ? "%s refuses the client certificate of capi.kafka.tls.certificate (%s). It has to be signed by an authority the broker trusts."
+          ? ("%s rejects the client certificate in capi.kafka.tls.certificate (%s)."
+                  + " The certificate must be signed by a CA that the broker trusts.")
               .formatted(servers, reason)
           : "%s requires a client certificate (%s). Set capi.kafka.tls.certificate and capi.kafka.tls.key."
               .formatted(servers, reason);

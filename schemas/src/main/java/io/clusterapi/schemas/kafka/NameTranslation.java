@@ -76,7 +76,9 @@ final class NameTranslation implements InvocationHandler {
 
   private Object translateArgument(Class<?> type, Object argument) {
     if (type == Pattern.class || type == SubscriptionPattern.class) {
-      throw new UnsupportedOperationException("a pattern could match another plane's topics");
+      throw new UnsupportedOperationException(
+          "subscribing by pattern is not supported, because a pattern could match another"
+              + " management plane's topics");
     }
     if (argument != null
         && (type == ConsumerRebalanceListener.class || type == OffsetCommitCallback.class)) {

@@ -76,7 +76,7 @@ public final class PemFiles {
       throw PemKey.damaged(setting);
     }
     throw new WrongSetting(
-        "%s: the key in %s is not that of the certificate, which has an %s key."
+        "%s: the key in %s does not match the certificate. Supply the certificate's own %s private key."
             .formatted(setting, file, certified.getAlgorithm()));
   }
 
@@ -120,7 +120,7 @@ public final class PemFiles {
     String why =
         Files.notExists(file)
             ? "there is no such file"
-            : Files.isReadable(file) ? "it is no text file" : "the permission is denied";
+            : Files.isReadable(file) ? "it is not a text file" : "permission denied";
     return new WrongSetting("%s: cannot read %s (%s).".formatted(setting, file, why), failure);
   }
 }

@@ -56,7 +56,8 @@ public final class PemKey {
     if (block.group(1).startsWith("ENCRYPTED") || block.group(2).contains("Proc-Type")) {
       throw new WrongSetting(
           setting
-              + ": the key needs a pass phrase, which cannot be given. Decrypt it: openssl pkey -in KEY -out NEW");
+              + ": the key is encrypted with a passphrase, which is not supported."
+              + " Decrypt it: openssl pkey -in KEY -out NEW");
     }
     try {
       byte[] key = Base64.getDecoder().decode(block.group(2).replaceAll("\\s", ""));
@@ -81,7 +82,7 @@ public final class PemKey {
         .findFirst()
         .map(field -> Der.element(SEQUENCE, EC, Der.child(field, 0)))
         .or(() -> certified.map(key -> Der.child(key.getEncoded(), 0)))
-        .orElseThrow(() -> new IllegalArgumentException("the key names no curve"));
+        .orElseThrow(() -> new IllegalArgumentException("the EC key does not specify a curve"));
   }
 
   private static byte[] wrap(byte[] algorithm, byte[] key) {

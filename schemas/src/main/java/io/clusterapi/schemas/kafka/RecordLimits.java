@@ -68,7 +68,10 @@ public final class RecordLimits {
         throw e;
       }
       throw new WrongSetting(
-          "Topic %s has %s=%s, and Kafka does not let the gateway raise it. So the broker refuses larger manifests. Grant the gateway's user AlterConfigs on the topic, or run: kafka-configs.sh --alter --topic %s --add-config %s=%d"
+          ("Topic %s has %s=%s, and Kafka does not let the gateway raise it."
+                  + " The broker therefore rejects larger manifests."
+                  + " Grant the gateway's user AlterConfigs on the topic, or run: kafka-configs.sh --alter"
+                  + " --topic %s --add-config %s=%d")
               .formatted(name, LIMIT, found, name, LIMIT, bytes),
           e);
     }

@@ -133,7 +133,8 @@ public final class SchemaTopic {
       long end = consumer.endOffsets(List.of(PARTITION), timeout).get(PARTITION);
       while (end > 0 && consumer.position(PARTITION, timeout) < end) {
         if (System.nanoTime() - deadline > 0) {
-          throw new TimeoutException(Topics.SCHEMAS + " was not read to its end in time");
+          throw new TimeoutException(
+              "Timed out while reading the topic " + Topics.SCHEMAS + " to its end");
         }
         consumer.poll(POLL).forEach(reader);
       }

@@ -65,7 +65,10 @@ final class TopicCheck {
     } catch (ExecutionException e) {
       if (e.getCause() instanceof AuthorizationException) {
         throw new WrongSetting(
-            "An ACL is missing: Kafka does not let this service read the settings of its topics, so it cannot tell whether they are compacted. Grant DescribeConfigs to the user of capi.kafka.username or capi.kafka.tls.certificate. To list all ACLs: capi topics",
+            "An ACL is missing: Kafka does not let this service read the settings of its topics, so"
+                + " the service cannot check that they are compacted."
+                + " Grant DescribeConfigs to the service's Kafka user (set by capi.kafka.username or"
+                + " capi.kafka.tls.certificate). To list the required ACLs, run: capi topics",
             e);
       }
       throw e;
@@ -82,7 +85,8 @@ final class TopicCheck {
       String policy = policies.get(topic).value();
       if (!policy.equals(Topic.Kind.STATE.cleanupPolicy())) {
         throw new WrongSetting(
-            "Topic %s has %s=%s: Kafka would delete states of objects that still exist. Set it to compact: kafka-configs.sh --alter --topic %s --add-config %s=compact"
+            ("Topic %s has %s=%s: Kafka would delete the state records of objects that still exist."
+                    + " Set it to compact: kafka-configs.sh --alter --topic %s --add-config %s=compact")
                 .formatted(topic, POLICY, policy, topic, POLICY));
       }
     }
@@ -100,7 +104,8 @@ final class TopicCheck {
               .orElse(0);
       if (fewest < wanted) {
         throw new WrongSetting(
-            "Topic %s keeps %d copies of each record, but capi.kafka.replication asks for %d. Add replicas with kafka-reassign-partitions.sh, or set capi.kafka.replication to %d."
+            ("Topic %s keeps %d copies of each record, but capi.kafka.replication requires %d."
+                    + " Add replicas with kafka-reassign-partitions.sh, or set capi.kafka.replication to %d.")
                 .formatted(topic, fewest, wanted, fewest));
       }
     }

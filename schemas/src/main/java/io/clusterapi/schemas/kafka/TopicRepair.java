@@ -97,7 +97,11 @@ final class TopicRepair {
     } catch (ExecutionException e) {
       if (e.getCause() instanceof AuthorizationException) {
         throw new WrongSetting(
-            "Topic %s has the broker's defaults, and Kafka does not let this service correct them. It needs %d partitions, and has %d. Grant the service's user Alter and AlterConfigs on the topic. Or add any missing partitions, and run: kafka-configs.sh --alter --topic %s --add-config %s=%s"
+            ("Topic %s has the broker's default settings, and Kafka does not let this service correct them."
+                    + " The topic needs %d partitions, and has %d."
+                    + " Grant Alter and AlterConfigs on the topic to the service's Kafka user."
+                    + " Or add any missing partitions yourself, and run: kafka-configs.sh --alter --topic %s"
+                    + " --add-config %s=%s")
                 .formatted(name, needed, count, name, POLICY, settings.get(POLICY)),
             e);
       }
@@ -115,7 +119,8 @@ final class TopicRepair {
         .value()
         .equals(policy)) {
       if (System.nanoTime() - deadline > 0) {
-        throw new TimeoutException("the brokers do not know the new settings of " + name + " yet");
+        throw new TimeoutException(
+            "the Kafka brokers do not report the new settings of topic " + name + " yet");
       }
       Thread.sleep(50);
     }

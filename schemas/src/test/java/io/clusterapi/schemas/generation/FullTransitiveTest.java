@@ -82,7 +82,7 @@ class FullTransitiveTest {
     assertThat(FullTransitive.problems(List.of(), List.of(RELEASED)))
         .singleElement()
         .asString()
-        .contains("was released but is on no topic");
+        .contains("was released, but no topic uses it now");
   }
 
   @Test

@@ -70,22 +70,22 @@ class KafkaConnectionTest {
 
     refused(
         Map.of("security-protocol", "PLAINTEXT", "tls.ca", file),
-        "capi.kafka.security-protocol is PLAINTEXT, which does not use the files of capi.kafka.tls.*");
+        "capi.kafka.security-protocol is PLAINTEXT, so the capi.kafka.tls.* settings would be ignored");
     refused(
         Map.of("security-protocol", "SSL", "username", "capi"),
-        "capi.kafka.security-protocol is SSL, which does not use capi.kafka.username");
+        "capi.kafka.security-protocol is SSL, so capi.kafka.username would be ignored");
     refused(Map.of("security-protocol", "SASL_SSL"), "set capi.kafka.username");
     refused(Map.of("username", "capi"), "set capi.kafka.password-file");
     refused(
         Map.of("username", "capi", "password", "a", "password-file", file),
         "capi.kafka.password-file and capi.kafka.password are both set");
-    refused(Map.of("tls.certificate", file), "capi.kafka.tls.key belong together");
+    refused(Map.of("tls.certificate", file), "capi.kafka.tls.key must be set together");
     refused(
         Map.of("security-protocol", "TLS"),
-        "capi.kafka.security-protocol is TLS; it can be PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL");
+        "capi.kafka.security-protocol is TLS; it must be one of PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL");
     refused(
         Map.of("username", "capi", "password", "a", "sasl.mechanism", "GSSAPI"),
-        "capi.kafka.sasl.mechanism is GSSAPI; it can be SCRAM-SHA-512");
+        "capi.kafka.sasl.mechanism is GSSAPI; it must be one of SCRAM-SHA-512");
     refused(
         Map.of("username", "capi", "password", "a", "sasl.mechanism", "OAUTHBEARER"),
         "set capi.kafka.oauth.token-endpoint");
@@ -106,7 +106,7 @@ class KafkaConnectionTest {
             file("a", "b"),
             "tls.key",
             file("d", KEY.replace("PRIVATE", "ENCRYPTED PRIVATE"))),
-        "capi.kafka.tls.key: the key needs a pass phrase");
+        "capi.kafka.tls.key: the key is encrypted with a passphrase");
   }
 
   private void refused(Map<String, String> settings, String message) {

@@ -70,7 +70,7 @@ class PemKeyTest {
         .hasMessageContaining("has no certificate");
     Files.writeString(file, pem("PRIVATE KEY", curves.generateKeyPair().getPrivate().getEncoded()));
     assertThatThrownBy(() -> PemFiles.key(file, other, "key"))
-        .hasMessageContaining("is not that of the certificate");
+        .hasMessageContaining("does not match the certificate");
   }
 
   @Test

@@ -177,7 +177,8 @@ class MachineServiceTest extends HttpApiContract {
                 .statusCode(403)
                 .extract()
                 .asString())
-        .contains("quota uses 20 and would use 21, but capi.quota.machines-per-namespace is 20");
+        .contains(
+            "quota would rise from 20 to 21, but the quota capi.quota.machines-per-namespace is 20");
   }
 
   private List<StoredResource> machines() {

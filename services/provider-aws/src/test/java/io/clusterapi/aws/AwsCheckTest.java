@@ -88,8 +88,8 @@ AWSMachinePool | mixedInstancesPolicy: {instancesDistribution: {onDemandPercenta
       delimiter = '|',
       textBlock =
 """
-L-1216C47A | 7 | MachineDeployment spec.replicas | has only 3 left
-vpc | 1 | AWSCluster spec.network.vpc | has only 0 left
+L-1216C47A | 7 | MachineDeployment spec.replicas | only 3 are available
+vpc | 1 | AWSCluster spec.network.vpc | only 0 are available
 """)
   void anotherClusterUsesUpAQuota(String quota, int most, String place, String words) {
     run(AwsFixture.oneZone(), AwsFixture.template()).create();

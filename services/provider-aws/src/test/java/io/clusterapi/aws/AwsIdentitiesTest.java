@@ -255,10 +255,10 @@ class AwsIdentitiesTest {
   @Test
   void aMissingIdentityIsNamed() {
     refuses(
-        "The cluster needs AWSClusterRoleIdentity builder to call AWS, but it does not exist",
+        "The cluster needs AWSClusterRoleIdentity builder to call AWS, but that identity does not exist",
         cluster("AWSClusterRoleIdentity", "builder"));
     refuses(
-        "The cluster needs AWSClusterStaticIdentity hub to call AWS, but it does not exist",
+        "The cluster needs AWSClusterStaticIdentity hub to call AWS, but that identity does not exist",
         cluster("AWSClusterRoleIdentity", "builder"),
         role("builder", "222233334444", everywhere(), "AWSClusterStaticIdentity", "hub"));
   }
@@ -270,7 +270,7 @@ class AwsIdentitiesTest {
     HasMetadata middle =
         role("middle", "333344445555", everywhere(), "AWSClusterRoleIdentity", "builder");
     refuses(
-        "AWSClusterRoleIdentity builder gets its credentials from itself",
+        "AWSClusterRoleIdentity builder is its own source identity",
         cluster("AWSClusterRoleIdentity", "builder"),
         builder,
         middle);

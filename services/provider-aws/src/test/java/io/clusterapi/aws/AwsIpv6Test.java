@@ -91,7 +91,7 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
     template.getSpec().template.spec.assignPrimaryIPv6 = "enabled";
     ProviderRun run = provisioned(AwsFixture.oneZone(), template);
     run.provision("w-0", false, "");
-    untilSaid(run, "spec.assignPrimaryIPv6", "without spec.network.vpc.ipv6");
+    untilSaid(run, "spec.assignPrimaryIPv6", "only if the cluster sets spec.network.vpc.ipv6");
     run.edit(
         run.object(AWSCluster.class, AwsFixture.NAME),
         next -> next.getSpec().network.vpc.ipv6 = new NetworkSpec.IPv6());
@@ -114,7 +114,7 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
     AWSCluster cluster = AwsIpv6Fixture.dualStack();
     cluster.getSpec().network.vpc.id = vpc;
     cluster.getSpec().network.subnets = List.of(subnet);
-    untilSaid(run(cluster), "spec.network.vpc.ipv6", "found only one in " + subnet.id);
+    untilSaid(run(cluster), "spec.network.vpc.ipv6", subnet.id + " has only one of the two");
   }
 
   private static String id(ProviderRun run, String key) {

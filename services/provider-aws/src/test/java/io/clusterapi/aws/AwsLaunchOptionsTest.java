@@ -223,7 +223,10 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
     AWSCluster cluster = AwsFixture.oneZone();
     cluster.getSpec().partition = "aws-cn";
     ProviderRun run = run(cluster, AwsFixture.template());
-    untilSaid(run, "spec.partition", "eu-central-1 is in the partition aws, found aws-cn");
+    untilSaid(
+        run,
+        "spec.partition",
+        "eu-central-1 is in the AWS partition aws, but this field specifies the partition aws-cn");
 
     AWSCluster edge = AwsFixture.oneZone();
     SubnetSpec subnet = new SubnetSpec();

@@ -228,7 +228,7 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
     fixture.data = "#cloud-config\n";
     pool.bootstrap("data-1", "second");
     declare("ignition: {storageType: UnencryptedUserData}");
-    pool.untilSaid("spec.ignition is set, but the bootstrap data has another format");
+    pool.untilSaid("spec.ignition is set, but the bootstrap data is not in Ignition format");
   }
 
   private static AWSMachinePool declared(String fields) {

@@ -119,7 +119,10 @@ class AwsServicesTest extends OnSimulator<AwsFixture> {
             null));
     DeletionPreview preview = Previews.take(run);
 
-    assertThat(preview.gaps()).singleElement().asString().contains("The cloud could not be listed");
+    assertThat(preview.gaps())
+        .singleElement()
+        .asString()
+        .contains("The cloud resources could not be listed");
     assertThat(Previews.ids(preview.parts())).contains(run.clusterParts().get("vpc").id());
   }
 

@@ -141,7 +141,7 @@ class EksNodeRoleTest extends OnSimulator<NodeGroupFixture> {
     settle(run);
 
     edit(run, spec.formatted("standard"), VERSION);
-    untilSaid(run, "spec.accessEntries", "which EKS cannot change");
+    untilSaid(run, "spec.accessEntries", "EKS cannot change the type");
     edit(run, spec.formatted("ec2_linux"), VERSION);
     settle(run);
 
@@ -153,7 +153,11 @@ class EksNodeRoleTest extends OnSimulator<NodeGroupFixture> {
     ProviderRun run = cluster(BY_ENTRY + ", accessEntries: [{principalARN: '" + ROLE + "'}]");
     addWorkers(run);
     untilSaid(
-        run, "IAMAuthenticatorConfigured", "spec.accessEntries", ROLE, "ec2_linux, found standard");
+        run,
+        "IAMAuthenticatorConfigured",
+        "spec.accessEntries",
+        ROLE,
+        "ec2_linux, but the role's entry has the type standard");
 
     edit(run, BY_ENTRY, VERSION);
     settle(run);

@@ -32,7 +32,10 @@ class EksRolePoliciesTest extends OnSimulator<NodeGroupFixture> {
   void noRoleIsMadeWithoutTheSetting() {
     ProviderRun run = run(EksFixture.controlPlane("demo", WITH_SSM), AwsFixture.template());
 
-    untilSaid(run, "IAMControlPlaneRolesReady", "capi.aws.role-policies does not list " + SSM);
+    untilSaid(
+        run,
+        "IAMControlPlaneRolesReady",
+        SSM + " is not allowed by the provider's setting capi.aws.role-policies");
 
     assertThat(made("iam-role")).isZero();
     run.delete();
@@ -64,7 +67,7 @@ class EksRolePoliciesTest extends OnSimulator<NodeGroupFixture> {
     group.edit(
         AWSManagedMachinePool.class,
         next -> next.getSpec().roleAdditionalPolicies = List.of(AWS + "AdministratorAccess"));
-    group.untilSaid("does not list " + AWS + "AdministratorAccess");
+    group.untilSaid(AWS + "AdministratorAccess is not allowed by");
     assertThat(policies("custom")).hasSize(3).doesNotContain(SSM, AWS + "AdministratorAccess");
     String volumes = AWS + "service-role/AmazonEBSCSIDriverPolicy";
     group.edit(
@@ -74,7 +77,7 @@ class EksRolePoliciesTest extends OnSimulator<NodeGroupFixture> {
     assertThat(policies("custom")).hasSize(4).contains(volumes);
 
     PoolRun other = start(run, "other", WITH_SSM + ", roleName: custom");
-    other.untilSaid("the role custom exists");
+    other.untilSaid("cannot attach policies to the existing role custom");
     other.delete();
     assertThat(policies("custom")).contains(volumes).doesNotContain(SSM);
 

@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.elasticloadbalancing.ElasticLoadBalancing
 class NamesakesTest extends OnSimulator<EksFixture> {
   private static final String HOME = "eu-central-1";
   private static final String ABROAD = "eu-west-1";
-  private static final String TOKEN = "is valid in every region";
+  private static final String TOKEN = "are tied to the name and not to the region";
 
   NamesakesTest() {
     super(new EksFixture());

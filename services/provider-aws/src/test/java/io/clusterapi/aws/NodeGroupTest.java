@@ -152,7 +152,10 @@ class NodeGroupTest extends PoolContract<NodeGroupFixture> {
     pool.change(request -> request.setFailureDomains(List.of("eu-central-1b")).setCapacity(2));
     pool.untilRunning(2);
     assertThat(pool.report().orElseThrow().getReady().getMessage())
-        .contains("spec.failureDomains", "found eu-central-1b", "original zones, eu-central-1a");
+        .contains(
+            "spec.failureDomains",
+            "the value is now eu-central-1b",
+            "original zones, eu-central-1a");
 
     pool.change(request -> request.setFailureDomains(List.of("eu-central-1a")));
     pool.untilApplied();

@@ -94,7 +94,7 @@ class SharedBucketTest extends OnSimulator<AwsIgnitionFixture> {
     run.snapshot().store(new Effect.Remember(run.clusterObject(), Mapper.json().readTree(old)));
     assertThat(run.clusterParts().get(PART).toString()).doesNotContain("prefix");
     assertThatThrownBy(() -> configure(run, "third", "uid-of-third", Verb.ENSURE))
-        .hasMessageContaining("written by an earlier release, has no namespace");
+        .hasMessageContaining("same namespace, because an earlier release did not record it");
 
     run.restart();
     run.provision("w-0", false, "");

@@ -68,7 +68,7 @@ AzureMachineTemplate | allocatePublicIP: true | Microsoft.Network/publicIPAddres
   void runningMachinesUseUpTheQuotaWhichSpotMachinesDoNotNeed() {
     run(fixture.declared().toArray(HasMetadata[]::new)).create();
     limit("cores", 7);
-    assertFailed(check(), "MachineDeployment spec.replicas", "has only 3 left");
+    assertFailed(check(), "MachineDeployment spec.replicas", "only 3 are available");
     assertThat(check("AzureMachineTemplate", "spotVMOptions: {}")).isEmpty();
   }
 

@@ -101,7 +101,7 @@ class AzureWindowsTest extends OnSimulator<AzureFixture> {
 
     run.provision("stored", false, "");
     run.snapshot().setLevel(3);
-    untilSaid(run, "needs feature level 4");
+    untilSaid(run, "not available until the management plane is upgraded to feature level 4");
 
     assertThat(made("Microsoft.Network/networkInterfaces")).isZero();
   }

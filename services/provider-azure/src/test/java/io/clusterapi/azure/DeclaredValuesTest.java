@@ -71,7 +71,7 @@ class DeclaredValuesTest extends OnSimulator<AzureFixture> {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"westus | leave the failure domain out", "westeurope | one of the zones 1, 2, 3"})
+      value = {"westus | remove the failure domain", "westeurope | one of the zones 1, 2, 3"})
   void aZoneThatTheRegionLacksGetsNoHost(String region, String remedy) {
     ProviderRun run = inRegion(region);
     run.provision("cp-0", true, "4");
@@ -236,7 +236,10 @@ class DeclaredValuesTest extends OnSimulator<AzureFixture> {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, needs feature level 4", "4, other/id is missing"})
+  @CsvSource({
+    "3, not available until the management plane is upgraded to feature level 4",
+    "4, other/id is missing"
+  })
   void anIdentityOfAnotherNamespaceIsLookedUpFromLevelFour(int level, String message) {
     HasMetadata[] file = file(TWO_SUBNETS);
     ((AzureCluster) file[1]).getSpec().identityRef.namespace = "other";

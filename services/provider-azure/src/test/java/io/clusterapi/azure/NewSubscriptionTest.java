@@ -70,7 +70,7 @@ class NewSubscriptionTest extends OnSimulator<AzureFixture> {
     untilSaid(
         run,
         "spec.vmSize Standard_E2s_v3",
-        "the subscription may not use this VM size in westeurope");
+        "the subscription is not allowed to use this VM size in westeurope");
 
     run.provision("worker-1", false, "3");
     assertThat(run.machines()).contains("worker-1");

@@ -51,7 +51,7 @@ DevMachinePool | backend: {docker: {extraMounts: [{hostPath: /srv/other, contain
     assertUnknown(
         check("DevMachinePool", "backend: {docker: {customImage: remote}}"),
         Subjects.IMAGE,
-        "would have to pull remote");
+        "does not have the image remote");
   }
 
   @Test

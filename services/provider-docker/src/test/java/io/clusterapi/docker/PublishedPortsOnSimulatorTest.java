@@ -79,7 +79,10 @@ class PublishedPortsOnSimulatorTest extends OnSimulator<DockerFixture> {
                     "PortBindings", Map.of("80/tcp", List.of(Map.of("HostPort", "" + port)))));
     fixture.call(
         run, engine -> engine.createContainer("other", other).chain(engine::startContainer));
-    untilSaid(run, "Port " + port + " of the engine's host is not free", "remove container");
+    untilSaid(
+        run,
+        "Port " + port + " is already in use on the container engine's host",
+        "remove container");
 
     replace(run, 4);
     assertThat(run.cluster().getPublishedEndpoint().getPort()).isEqualTo(port + 4096);
@@ -120,9 +123,10 @@ class PublishedPortsOnSimulatorTest extends OnSimulator<DockerFixture> {
 
     sent.withObject("/status/publishedEndpoint").put("port", 18081);
     assertThatThrownBy(() -> admit(sent, stored))
-        .hasMessageContainingAll("status.publishedEndpoint", "the provider sets it");
+        .hasMessageContainingAll("status.publishedEndpoint", "the provider sets this field");
     stored.withObject("/status").remove("publishedEndpoint");
-    assertThatThrownBy(() -> admit(sent, stored)).hasMessageContaining("the provider sets it");
+    assertThatThrownBy(() -> admit(sent, stored))
+        .hasMessageContaining("the provider sets this field");
   }
 
   @Test

@@ -53,13 +53,14 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
     run.provision("other", false, "az3");
     run.provision("same", false, "az2");
     run.provision("none", false, "");
-    untilSaid(run, "spec.failureDomain is az2, but Machine other specifies az3");
+    untilSaid(run, "spec.failureDomain is az2, but Machine other specifies the zone az3");
     run.until("all are provisioned", () -> run.machines().stream().allMatch(run::provisioned));
 
     assertThat(machine(run, "other").getSpec().providerID).startsWith("maas:///az3/");
     var conditions = machine(run, "other").getStatus().conditions;
     assertThat(conditions).allMatch(condition -> condition.getStatus().equals("True"));
-    assertThat(Conditions.message(conditions, "Ready")).containsOnlyOnce("other specifies az3");
+    assertThat(Conditions.message(conditions, "Ready"))
+        .containsOnlyOnce("other specifies the zone az3");
     for (String name : List.of("same", "none")) {
       assertThat(Conditions.message(machine(run, name).getStatus().conditions, "Ready")).isEmpty();
     }

@@ -112,7 +112,7 @@ class UsedHostsTest extends MaasOnSimulator {
     String id = deployedWorker();
     operate(API_KEY, id, "mark_broken");
     operate(OPERATOR_API_KEY, id, "mark_fixed");
-    untilSaid(run, "freed its addresses");
+    untilSaid(run, "released the machine's IP addresses");
     assertThat(calls("PowerOn")).isZero();
     run.delete();
   }

@@ -66,7 +66,8 @@ class PoolAddressesTest extends OnSimulator<VSphereFixture> {
     template.getSpec().template.spec.network.devices.get(0).gateway4 = "10.9.0.254";
     ProviderRun run = withWorker();
 
-    untilSaid(run, "has the gateway 10.9.0.254, but InClusterIPPool nodes has 10.9.0.1");
+    untilSaid(
+        run, "has the gateway 10.9.0.254, but InClusterIPPool nodes has the gateway 10.9.0.1");
     assertThat(made("virtual-machine")).isZero();
     run.delete();
     assertThat(run.snapshot().list(IPAddress.class)).isEmpty();

@@ -122,7 +122,8 @@ final class AccessOptions {
     terminal
         .out()
         .println(
-            "To return to the management plane: kubectl config use-context " + plane.context());
+            "To switch back to the management plane, run: kubectl config use-context "
+                + plane.context());
   }
 
   String describe(Access access, String program, Terminal terminal) {
@@ -152,7 +153,7 @@ final class AccessOptions {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "--duration is " + duration + ".",
+                        "--duration is " + duration + ", which is not a valid duration.",
                         "Specify a duration such as 30m or 8h."));
     return new AccessRequest(
         management.namespace(management.read(terminal)),

@@ -26,7 +26,8 @@ final class GetAccess implements Runnable {
       names = "--command",
       paramLabel = "PROGRAM",
       defaultValue = "clusterctl",
-      description = "Command that kubectl runs to start clusterctl. Default: clusterctl.")
+      description =
+          "Name or path of the clusterctl program, which kubectl runs to get credentials. Default: clusterctl.")
   private String program;
 
   @Option(

@@ -58,7 +58,8 @@ final class GetAccount implements Runnable {
       paramLabel = "FORMAT",
       defaultValue = "kubeconfig",
       description =
-          "Output format: kubeconfig, or flux or argocd for that tool's connection Secret. Default: kubeconfig.")
+          "Output format: kubeconfig, flux or argocd."
+              + " The last two print the Secret with which Flux or Argo CD connects. Default: kubeconfig.")
   private String output;
 
   GetAccount(Terminal terminal) {
@@ -70,10 +71,13 @@ final class GetAccount implements Runnable {
     if (seconds < AccessKinds.SHORTEST_TOKEN.toSeconds()
         || seconds > AccessKinds.LONGEST_TOKEN.toSeconds()) {
       throw new Failure(
-          "--duration is %d seconds.".formatted(seconds), "Specify a duration from 10m to 366d.");
+          "--duration is %d seconds, which is outside the allowed range.".formatted(seconds),
+          "Specify a duration from 10m to 366d.");
     }
     if (server != null && !("https".equals(server.getScheme()) && server.getHost() != null)) {
-      throw new Failure("--server is " + server + ".", "Specify a URL such as https://HOST:PORT.");
+      throw new Failure(
+          "--server is " + server + ", which is not a valid HTTPS URL.",
+          "Specify a URL such as https://HOST:PORT.");
     }
     ProgramAccount.Format format =
         Stream.of(ProgramAccount.Format.values())
@@ -82,7 +86,8 @@ final class GetAccount implements Runnable {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "--output is " + output + ".", "Choose kubeconfig, flux or argocd."));
+                        "--output is " + output + ", which is not a supported format.",
+                        "Choose kubeconfig, flux or argocd."));
     Kubeconfig own = management.read(terminal);
     String namespace = management.namespace(own);
     ProgramAccount account = new ProgramAccount(ApiClient.of(own, terminal::warn), namespace, name);

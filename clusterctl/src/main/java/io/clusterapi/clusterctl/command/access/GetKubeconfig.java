@@ -48,9 +48,10 @@ final class GetKubeconfig implements Runnable {
         if (condition.path("type").asText().equals("KubeconfigPublished")
             && condition.path("status").asText().equals("False")) {
           throw new Failure(
-              "The kubeconfig of the cluster %s/%s could not be published to the host cluster: %s"
+              ("The kubeconfig of the cluster %s/%s could not be published to the Kubernetes cluster"
+                      + " that runs the management plane: %s")
                   .formatted(namespace, name, condition.path("message").asText()),
-              "Fix the cause; the gateway retries automatically.");
+              "Fix the cause of this error. The management plane then publishes the kubeconfig automatically.");
         }
       }
       throw new Failure(

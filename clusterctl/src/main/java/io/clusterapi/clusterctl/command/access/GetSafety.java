@@ -130,7 +130,8 @@ final class GetSafety implements Callable<Integer> {
   /** Empty for a user who may not see it and for an older plane, unless the user asked for it. */
   private Optional<BackupStatus> readBackup(ApiClient api) {
     String problem =
-        "This release of the management plane does not support scheduled backups. Upgrade it.";
+        "This release of the management plane does not support scheduled backups."
+            + " Upgrade the management plane.";
     try {
       JsonNode status = api.read(BackupStatus.PATH, "read the status of backups");
       if (status.has("phase")) {

@@ -8,8 +8,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "credential",
     description =
-        "Prints a credential for kubectl, which runs this command as a credential plugin.",
-    footer = {"", "clusterctl get access prints the kubeconfig that uses it."})
+        "Prints a short-lived credential for a workload cluster."
+            + " kubectl runs this command as a credential plugin.",
+    footer = {"", "clusterctl get access prints a kubeconfig that calls this command."})
 public final class PrintCredential implements Runnable {
   private final Terminal terminal;
 

@@ -47,7 +47,9 @@ public final class Rotate implements Runnable {
               names = "--to",
               required = true,
               paramLabel = "PHASE",
-              description = "Phase to run: trust, switch or retire.")
+              description =
+                  "Rotation phase to run: trust (accept the new keys too), switch (start using the new"
+                      + " keys) or retire (stop accepting the old keys).")
           InstallationKeys.Phase phase) {
     new Installation(
             plane.connect(terminal), namespace, terminal.clock().instant(), terminal.out()::println)

@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
         "Rotates a cluster's certificate authorities (CAs) and ServiceAccount signing key, without downtime.",
     footer = {
       "",
-      "Each phase replaces the Machines. To remove the old keys, run the command again with --to retire."
+      "A rotation has the phases trust, switch and retire, and each phase replaces Machines."
+          + " By default, the command stops after switch. To remove the old keys, run it again with --to retire."
     })
 final class RotateCluster implements Runnable {
   private static final String KIND = "CredentialRotation";
@@ -43,7 +44,8 @@ final class RotateCluster implements Runnable {
       names = "--to",
       paramLabel = "PHASE",
       description =
-          "Last phase to run: trust, switch or retire. Use undo to roll back. Default: switch.")
+          "Last rotation phase to run: trust (accept the new keys too), switch (sign with the new"
+              + " keys) or retire (remove the old keys). Specify undo to roll the rotation back. Default: switch.")
   private Goal goal;
 
   @Option(
@@ -57,7 +59,9 @@ final class RotateCluster implements Runnable {
   @Option(
       names = "--replacement",
       paramLabel = "TARGET=SECRET",
-      description = "Secret that contains your own new credentials for a target.")
+      description =
+          "Uses your own new credentials from the Secret SECRET instead of generating them."
+              + " TARGET is one of the values of --targets.")
   private Map<String, String> replacements = new TreeMap<>();
 
   @Option(
@@ -68,7 +72,9 @@ final class RotateCluster implements Runnable {
 
   @Option(
       names = "--again",
-      description = "Starts a new rotation, even if the same command completed the previous one.")
+      description =
+          "Starts a new rotation, even if the previous rotation was started with the same options"
+              + " and has just completed.")
   private boolean again;
 
   private enum Goal {
@@ -87,7 +93,7 @@ final class RotateCluster implements Runnable {
     OperationClient client = options.connect(terminal);
     ObjectNode cluster =
         options.readSelfManagedCluster(
-            client, "Rotate its certificates with the cloud's own tools.");
+            client, "Rotate the cluster's certificates with the cloud's own tools.");
     ObjectNode spec = cluster.objectNode();
     if (goal != null) {
       spec.put("advanceTo", goal.name());
@@ -110,7 +116,7 @@ final class RotateCluster implements Runnable {
     if (repeated.isPresent() && order.acceptRepeat(repeated.get())) {
       order.showAgain(
           repeated.get(),
-          "Its targets were %s. To start a new rotation, add --again."
+          "The previous rotation replaced %s. To start a new rotation, add --again."
               .formatted(String.join(", ", targetsOf(repeated.get()))));
       return;
     }
@@ -177,8 +183,9 @@ final class RotateCluster implements Runnable {
     String name = MovingObjects.name(running);
     if (!hasNamedKeys(running)) {
       throw new Failure(
-          MovingObjects.key(running) + " is still in progress, and its targets cannot change.",
-          "Omit --targets and --replacement to resume it, or roll it back with --to undo.");
+          MovingObjects.key(running)
+              + " is still in progress, so you cannot change which credentials it rotates.",
+          "Omit --targets and --replacement to resume the running rotation, or roll it back with --to undo.");
     }
     order.resume(name, spec);
     terminal.out().println(MovingObjects.key(running) + " continues.");
@@ -210,7 +217,7 @@ final class RotateCluster implements Runnable {
       // A plane below feature level 3 lacks the field.
       name = order.create(spec, Map.of());
     }
-    terminal.out().println("It replaces: " + String.join(", ", keys));
+    terminal.out().println("The rotation replaces: " + String.join(", ", keys));
     return name;
   }
 }

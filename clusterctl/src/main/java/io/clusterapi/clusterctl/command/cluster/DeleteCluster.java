@@ -59,7 +59,7 @@ public final class DeleteCluster implements Runnable {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "1800",
-      description = "How long to wait. Default: 1800.")
+      description = "How long to wait for the cluster to be deleted. Default: 1800 seconds.")
   private long timeoutSeconds;
 
   @Option(
@@ -70,7 +70,8 @@ public final class DeleteCluster implements Runnable {
   @Option(
       names = "--after",
       paramLabel = "DURATION",
-      description = "Requests the deletion after a grace period, such as 24h, and does not wait.")
+      description =
+          "Schedules the deletion for the end of a grace period, such as 24h, and returns immediately.")
   private String after;
 
   @Option(names = "--cancel", description = "Cancels the cluster's scheduled deletions.")
@@ -133,7 +134,13 @@ public final class DeleteCluster implements Runnable {
           terminal.redraw(
               drawn,
               List.of(
-                  "Cluster " + namespace + "/" + name + " is deleted, in " + Ages.of(taken) + "."));
+                  "Cluster "
+                      + namespace
+                      + "/"
+                      + name
+                      + " is deleted, after "
+                      + Ages.of(taken)
+                      + "."));
           return;
         }
         List<ObjectNode> machines = changes.list(CORE, "Machine", selector);

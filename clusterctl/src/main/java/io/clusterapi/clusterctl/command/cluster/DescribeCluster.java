@@ -70,8 +70,9 @@ final class DescribeCluster implements Callable<Integer> {
       paramLabel = "KIND[/NAME],...",
       defaultValue = "",
       description =
-          "Shows the conditions of these kinds or objects, or of all. Append ! to show only"
-              + " the conditions that report something.")
+          "Shows the conditions of the listed kinds or objects. Specify \"all\" for every object."
+              + " Append an exclamation mark (!) to show only the conditions Ready and Available, plus"
+              + " any condition that is abnormal or has a message.")
   private String showConditions;
 
   @Option(names = "--show-machinesets", description = "Shows MachineSets.")
@@ -94,7 +95,7 @@ final class DescribeCluster implements Callable<Integer> {
       arity = "0..1",
       defaultValue = "true",
       fallbackValue = "true",
-      description = "Shows machines in the same state as one line. Default: true.")
+      description = "Combines machines that are in the same state into one line. Default: true.")
   private boolean grouping;
 
   @Option(
@@ -121,7 +122,8 @@ final class DescribeCluster implements Callable<Integer> {
       names = "--explain",
       paramLabel = "[KIND/]FIELD",
       description =
-          "Shows where a field's value comes from: cluster, class, template, patch or variable.")
+          "Shows where a field's value comes from: the Cluster, its ClusterClass, a template, a"
+              + " patch or a variable.")
   private String explain;
 
   DescribeCluster(Terminal terminal) {
@@ -138,7 +140,7 @@ final class DescribeCluster implements Callable<Integer> {
     if (!output.isEmpty() && !output.equals("json") && !output.equals("yaml")) {
       throw new Failure(
           "The output format \"" + output + "\" does not exist.",
-          "Use -o json or -o yaml, or omit it for the tree.");
+          "Use -o json or -o yaml, or omit -o to print the tree view.");
     }
     if (explain != null && (watch || !output.isEmpty())) {
       throw new Failure(

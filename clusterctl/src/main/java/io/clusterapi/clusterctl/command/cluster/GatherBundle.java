@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "support-bundle",
     description =
-        "Creates an archive for troubleshooting a cluster or the management plane. It contains"
-            + " no secrets, and only what you have permission to read.",
+        "Creates an archive for troubleshooting a cluster or the management plane."
+            + " The archive contains only data that you have permission to read, and no secrets.",
     footer = {
       "",
       "Examples:",
@@ -46,8 +46,8 @@ public final class GatherBundle implements Runnable {
       paramLabel = "NAME",
       defaultValue = "",
       description =
-          "Default: the namespace of the current context; without CLUSTER, all namespaces if you"
-              + " have permission to read them.")
+          "Namespace to include. Default: the namespace of the current context; without CLUSTER,"
+              + " all namespaces if you have permission to read them.")
   private String namespace;
 
   @Option(
@@ -61,8 +61,8 @@ public final class GatherBundle implements Runnable {
       paramLabel = "NUMBER",
       defaultValue = "20",
       description =
-          "Without CLUSTER: how many clusters to include in detail, the unhealthy ones"
-              + " first. Default: 20.")
+          "Number of clusters to include in detail if you omit CLUSTER."
+              + " Unhealthy clusters are included first. Default: 20.")
   private int mostClusters;
 
   GatherBundle(Terminal terminal) {
@@ -72,7 +72,8 @@ public final class GatherBundle implements Runnable {
   @Override
   public void run() {
     if (mostClusters < 0) {
-      throw new Failure("--max-clusters is " + mostClusters + ".", "Use 0 or more.");
+      throw new Failure(
+          "--max-clusters is " + mostClusters + ", but must not be negative.", "Use 0 or more.");
     }
     // The summary names what the API would warn of.
     ApiClient api = ApiClient.of(plane.read(terminal), warning -> {});
@@ -91,6 +92,7 @@ public final class GatherBundle implements Runnable {
     terminal.out().println();
     terminal
         .out()
-        .println("Wrote " + file + ". Read it before you share it: it shows names and addresses.");
+        .println(
+            "Wrote " + file + ". Read it before you share it: it contains names and addresses.");
   }
 }

@@ -18,26 +18,31 @@ final class HistoryOptions {
 
   @Option(
       names = "--history",
-      description = "Prints the history: actions, their reasons and users, and changed fields.")
+      description =
+          "Prints the cluster's history: each action, its reason, the user who requested it, and"
+              + " the fields that it changed.")
   boolean timeline;
 
   @Option(
       names = "--level",
       paramLabel = "request|act|status",
       description =
-          "With --history: only users' requests, also controllers' actions, or every change. Default: act.")
+          "Level of detail for --history. The level \"request\" shows only users' requests, \"act\""
+              + " also shows the controllers' actions, and \"status\" shows every change. Default: act.")
   private String level;
 
   @Option(
       names = "--limit",
       paramLabel = "COUNT",
-      description = "With --history: the maximum number of entries. Default: 100.")
+      description = "Maximum number of entries that --history prints. Default: 100.")
   private Integer limit;
 
   @Option(
       names = "--uid",
       paramLabel = "UID",
-      description = "With --history: the UID of an earlier cluster with the same name.")
+      description =
+          "With --history, shows the history of an earlier cluster that had the same name."
+              + " Specify the UID of that cluster.")
   private String uid;
 
   boolean isUsed() {
@@ -49,7 +54,7 @@ final class HistoryOptions {
       throw new Failure("--level, --limit and --uid require --history.", "Add --history.");
     }
     if (limit != null && limit < 1) {
-      throw new Failure("--limit is " + limit + ".", "Request at least 1 entry.");
+      throw new Failure("--limit is " + limit + ", which is too low.", "Request at least 1 entry.");
     }
   }
 

@@ -62,7 +62,7 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
     printSection("Keys", plan.at("/destroys/keys").valueStream().map(JsonNode::asText));
     JsonNode remaining = plan.at("/destroys/remaining");
     if (!remaining.isEmpty()) {
-      out.println("It would leave these resources, which may cost money:");
+      out.println("The deletion would leave these resources behind, which may cost money:");
       printSection(
           "Remaining in the cloud", remaining.valueStream().map(PlannedDeletion::describe));
     }
@@ -96,7 +96,8 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
     ObjectNode cluster = readLivingCluster();
     ObjectNode request = newRequest(cluster, gracePeriod);
     String advice =
-        "Cancel it with clusterctl delete cluster %s -n %s --cancel".formatted(name, namespace);
+        "Cancel the deletion with clusterctl delete cluster %s -n %s --cancel"
+            .formatted(name, namespace);
     if (!findRequests(cluster).isEmpty() || !api.create(request)) {
       throw new Failure(
           "The deletion of cluster %s/%s has already been requested.".formatted(namespace, name),
@@ -105,7 +106,8 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
     out.printf("Cluster %s/%s will be deleted in %s.%n", namespace, name, gracePeriod);
     if (Protection.isOn(cluster)) {
       out.println(
-          "It is protected, so the deletion also waits until you remove its annotation "
+          "The cluster has deletion protection, so it will not be deleted, even after the grace"
+              + " period, until you remove the Cluster's annotation "
               + Protection.ANNOTATION
               + ".");
     }

@@ -47,7 +47,7 @@ public final class Convert implements Runnable {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE",
-      description = "Writes this file instead of standard output.")
+      description = "Writes to this file instead of standard output.")
   private String output;
 
   @Option(
@@ -60,7 +60,8 @@ public final class Convert implements Runnable {
   @Option(
       names = "--all-groups",
       description =
-          "Also converts kubeadm's and the providers' kinds. Default: only cluster.x-k8s.io.")
+          "Also converts the kubeadm kinds and the kinds of the infrastructure providers."
+              + " Default: converts only the API group cluster.x-k8s.io.")
   private boolean allGroups;
 
   Convert(Terminal terminal) {

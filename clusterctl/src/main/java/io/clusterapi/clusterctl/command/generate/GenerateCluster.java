@@ -74,29 +74,33 @@ final class GenerateCluster implements Runnable {
   @Option(
       names = "--kubernetes-version",
       paramLabel = "VERSION",
-      description = "For example v1.35.3. Default: $KUBERNETES_VERSION, or the template's default.")
+      description =
+          "Kubernetes version, such as v1.35.3. Default: $KUBERNETES_VERSION, or the template's default.")
   private String kubernetesVersion;
 
   @Option(
       names = "--control-plane-machine-count",
       paramLabel = "N",
-      description = "Default: $CONTROL_PLANE_MACHINE_COUNT, else 1.")
+      description =
+          "Number of control-plane Machines. Default: $CONTROL_PLANE_MACHINE_COUNT, or 1.")
   private Integer controlPlaneMachines;
 
   @Option(
       names = "--worker-machine-count",
       paramLabel = "N",
-      description = "Default: $WORKER_MACHINE_COUNT, else 0.")
+      description = "Number of worker Machines. Default: $WORKER_MACHINE_COUNT, or 0.")
   private Integer workerMachines;
 
   @Option(
       names = "--env",
       paramLabel = "FILE",
       description =
-          "KEY=VALUE lines for the template's variables; environment variables override them.")
+          "File with KEY=VALUE lines for the template's variables; environment variables override them.")
   private Path envFile;
 
-  @Option(names = "--list-variables", description = "Prints the variables of the template instead.")
+  @Option(
+      names = "--list-variables",
+      description = "Prints the template's variables instead of the manifest.")
   private boolean listVariables;
 
   @Option(
@@ -189,7 +193,9 @@ final class GenerateCluster implements Runnable {
     } catch (Failure noApi) {
       terminal
           .err()
-          .println("No management API is reachable, so the manifest includes the ClusterClass.");
+          .println(
+              "The manifest includes the ClusterClass, because clusterctl cannot reach a management"
+                  + " API to check whether the ClusterClass already exists.");
       return false;
     }
   }

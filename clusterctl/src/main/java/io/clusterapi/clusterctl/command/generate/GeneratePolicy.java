@@ -25,7 +25,10 @@ import picocli.CommandLine.Option;
     description = {
       "Prints the cloud permissions that a provider needs: an IAM policy, an Azure role, or vSphere's"
           + " privileges. Changes nothing.",
-      "Without -f and --features, it includes all features except those that can grant permissions. Notes go to standard error."
+      "Permissions are grouped into features."
+          + " If you specify neither -f nor --features, the policy covers most features, but not"
+          + " those that let the provider grant permissions to other identities."
+          + " Notes are printed to standard error."
     },
     footer = {
       "",
@@ -45,23 +48,30 @@ final class GeneratePolicy implements Runnable {
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
-      description = "Includes the features that these manifests use; - reads standard input.")
+      description =
+          "Includes the permissions for the features that these manifests use; - reads standard input.")
   private List<String> files = new ArrayList<>();
 
   @Option(
       names = "--features",
       paramLabel = "NAME",
       split = ",",
-      description = "Includes these features, in addition to base and those that the files use.")
+      description =
+          "Includes the permissions for these features (see --list-features)."
+              + " The feature named base, and the features that the -f manifests use, are always included.")
   private List<String> features = new ArrayList<>();
 
-  @Option(names = "--list-features", description = "Prints the names of the features instead.")
+  @Option(
+      names = "--list-features",
+      description =
+          "Lists the features (groups of permissions) that --features accepts, instead of printing the policy.")
   private boolean listFeatures;
 
   @Option(
       names = "--addons",
       description =
-          "Prints the permissions of the cloud controller manager and the CSI driver instead.")
+          "Prints the permissions that the cloud controller manager and the CSI driver need,"
+              + " instead of the provider's permissions.")
   private boolean addons;
 
   GeneratePolicy(Terminal terminal) {
@@ -76,13 +86,16 @@ final class GeneratePolicy implements Runnable {
         ProviderCatalog.named(provider)
             .flatMap(addons ? ProviderDescriptor::addonPolicy : ProviderDescriptor::policy)
             .orElseThrow(
-                () -> new Failure("There is no policy for %s.".formatted(provider), choice()));
+                () ->
+                    new Failure(
+                        "There is no cloud permissions policy for %s.".formatted(provider),
+                        choice()));
     requireWhole(provider, objects);
     List<String> chosen = choose(provider, policy, objects);
     if (addons && policy.rights(chosen).isEmpty()) {
       throw new Failure(
-          "The files contain no Helm chart that needs cloud permissions.",
-          "Generate them with --flavor complete, or omit -f.");
+          "The manifests given with -f contain no Helm chart that needs cloud permissions.",
+          "Generate the files with clusterctl generate cluster --flavor complete, or omit -f.");
     }
     ProviderDescriptor descriptor = ProviderCatalog.named(provider).orElseThrow();
     if (listFeatures) {
@@ -102,7 +115,8 @@ final class GeneratePolicy implements Runnable {
         terminal
             .err()
             .println(
-                "note: The Helm charts need their own cloud permissions, which --addons prints.");
+                "note: The cluster's add-ons (Helm charts) need their own cloud permissions."
+                    + " To print those permissions, add --addons.");
       }
     }
   }
@@ -155,17 +169,17 @@ final class GeneratePolicy implements Runnable {
     for (ObjectNode object : objects) {
       if (!hasClass && kind(object).equals("Cluster") && !object.at("/spec/topology").isEmpty()) {
         throw new Failure(
-            "Cluster %s has a topology, but the files have no ClusterClass."
+            "Cluster %s has spec.topology, but the files contain no ClusterClass."
                 .formatted(object.at("/metadata/name").asText()),
-            "Add the class and its templates with another -f.");
+            "Add the ClusterClass and its templates with another -f.");
       }
     }
   }
 
   private static Failure nothingOf(String provider) {
     return new Failure(
-        "The files have no object of %s.".formatted(provider),
-        "Specify all files of the cluster with -f, and those of its ClusterClass.");
+        "The manifests given with -f contain no object for the provider %s.".formatted(provider),
+        "Use -f to specify all manifests of the cluster, including those of its ClusterClass.");
   }
 
   private List<String> choose(String provider, ProviderPolicy policy, List<ObjectNode> objects) {

@@ -31,14 +31,18 @@ import picocli.CommandLine.Option;
     abbreviateSynopsis = true,
     description = {
       "Prints the manifests of the management plane or of a provider.",
-      "With --core it prints a whole installation to apply, including the providers of --infrastructure. Without it, it prints only the named providers' objects. Changes nothing but the file of --write-to, and needs no cluster."
+      "With --core, prints the manifests of a complete installation, including the providers"
+          + " in --infrastructure. Without --core, prints only the objects of the specified providers."
+          + " Needs no cluster, and changes nothing except the --write-to file."
     })
 final class GenerateProvider implements Runnable {
   private final Terminal terminal;
 
   @Mixin private InstallOptions install;
 
-  @Option(names = "--describe", description = "Prints version, variables and images instead.")
+  @Option(
+      names = "--describe",
+      description = "Prints the version, variables and images instead of the manifests.")
   private boolean describe;
 
   @Option(names = "--raw", description = "Has no effect.")
@@ -48,7 +52,7 @@ final class GenerateProvider implements Runnable {
   @Option(
       names = "--write-to",
       paramLabel = "FILE",
-      description = "Writes to the file instead of printing.")
+      description = "Writes to this file instead of standard output.")
   private Path file;
 
   GenerateProvider(Terminal terminal) {
@@ -119,7 +123,7 @@ final class GenerateProvider implements Runnable {
       Files.writeString(terminal.workingDirectory().resolve(file), text);
     } catch (IOException e) {
       throw Text.failure(
-          "--write-to names " + file + ", which cannot be written.",
+          "--write-to specifies " + file + ", which cannot be written.",
           "Specify a file in an existing, writable directory.");
     }
   }

@@ -37,10 +37,12 @@ final class GenerateYaml implements Runnable {
       names = "--env",
       paramLabel = "FILE",
       description =
-          "KEY=VALUE lines for the template's variables; environment variables override them.")
+          "File with KEY=VALUE lines for the template's variables; environment variables override them.")
   private Path envFile;
 
-  @Option(names = "--list-variables", description = "Prints the variables of the template instead.")
+  @Option(
+      names = "--list-variables",
+      description = "Prints the template's variables instead of the result.")
   private boolean listVariables;
 
   GenerateYaml(Terminal terminal) {

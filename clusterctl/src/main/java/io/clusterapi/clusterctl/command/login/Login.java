@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
     name = "login",
     description = {
       "Signs in to a management plane through its OIDC issuer.",
-      "It adds a context to your kubeconfig, and makes it the current one. The session renews itself while the issuer accepts you."
+      "Adds a context to your kubeconfig, and makes it the current one."
+          + " The session is renewed automatically for as long as the issuer allows it."
     },
     footer = {
       "",
@@ -59,12 +60,14 @@ public final class Login implements Runnable {
   @Option(
       names = "--no-browser",
       description =
-          "Prints an address to open on another device. This is the default without a display.")
+          "Prints a sign-in URL to open on another device. This is the default if the computer has no display.")
   private boolean noBrowser;
 
   @Option(
       names = "--reauthenticate",
-      description = "Has the issuer ask for your credentials, even if the browser is signed in.")
+      description =
+          "Makes the OIDC issuer ask for your credentials, even if your browser already has a"
+              + " session with the issuer.")
   private boolean reauthenticate;
 
   @Option(
@@ -83,7 +86,9 @@ public final class Login implements Runnable {
   @Option(
       names = "--ca-fingerprint",
       paramLabel = "SHA256",
-      description = "Accepts a CA that this computer does not trust, if it has this fingerprint.")
+      description =
+          "Expected fingerprint of the management plane's CA certificate."
+              + " A CA with this fingerprint is accepted even if this computer does not trust it.")
   private String fingerprint;
 
   Login(Terminal terminal) {
@@ -114,7 +119,9 @@ public final class Login implements Runnable {
     try {
       earlier.ifPresent(api::end);
     } catch (Failure failure) {
-      terminal.warn("Your earlier session stays valid until it expires. " + failure.getMessage());
+      terminal.warn(
+          "Your earlier session could not be ended, and stays valid until it expires. "
+              + failure.getMessage());
     }
   }
 
@@ -144,7 +151,9 @@ public final class Login implements Runnable {
 
   private void checkOptions() {
     if (callbackPort < 0 || callbackPort > 65_535) {
-      throw new Failure("--callback-port is " + callbackPort + ".", "Specify 1 to 65535.");
+      throw new Failure(
+          "--callback-port is " + callbackPort + ", which is not a valid port.",
+          "Specify 1 to 65535.");
     }
     if (authorityFile != null && fingerprint != null) {
       throw new Failure(
@@ -152,13 +161,14 @@ public final class Login implements Runnable {
     }
     if (fingerprint != null && Fingerprint.parse(fingerprint).isEmpty()) {
       throw new Failure(
-          "--ca-fingerprint is " + fingerprint + ".",
+          "--ca-fingerprint is " + fingerprint + ", which is not a valid fingerprint.",
           "Specify sha256: and 64 hexadecimal digits, as the web UI shows them.");
     }
     if (reauthenticate && findBrowser().isEmpty()) {
       throw new Failure(
           "--reauthenticate needs a browser on this computer.",
-          "Omit it, and open the printed address in a private browser window.");
+          "To be asked for your credentials again, omit --reauthenticate, and open the printed"
+              + " sign-in URL in a private browser window.");
     }
   }
 
@@ -234,7 +244,7 @@ public final class Login implements Runnable {
             saved.kubeconfig().path(), saved.context(), saved.namespace().orElseThrow());
     if (!session.path("renews").asBoolean()) {
       terminal.warn(
-          "The issuer gave no refresh token, so the session cannot be renewed. It expires at %s."
+          "The OIDC issuer returned no refresh token, so the session cannot be renewed. It expires at %s."
               .formatted(session.path("expires").asText()));
     }
     if (!session.path("allNamespaces").asBoolean() && session.path("namespaces").isEmpty()) {

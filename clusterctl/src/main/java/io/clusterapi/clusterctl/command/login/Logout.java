@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "logout",
     description = {
-      "Ends the session of clusterctl login.",
-      "It also removes the login's token, certificates and contexts from this computer."
+      "Ends the session that clusterctl login started.",
+      "Also removes the session's token, certificates and kubeconfig contexts from this computer."
     })
 public final class Logout implements Runnable {
   private final Terminal terminal;
@@ -51,7 +51,7 @@ public final class Logout implements Runnable {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "%s of %s is not from clusterctl login."
+                        "%s in %s was not created by clusterctl login."
                             .formatted(
                                 named
                                     .map(name -> "The context " + name)
@@ -64,7 +64,8 @@ public final class Logout implements Runnable {
     } catch (Failure failure) {
       saved.delete();
       throw new Failure(
-          "The login was removed from this computer, but its session has not ended. "
+          "Your credentials were removed from this computer, but the session is still valid on the"
+              + " management plane. "
               + failure.getMessage(),
           "If the token may have been copied, ask an administrator to run clusterctl revoke sessions.");
     }

@@ -8,8 +8,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "sessions",
     description = {
-      "Ends all sessions and sign-in links of a user.",
-      "The user can sign in again unless the issuer prevents it. Certificates for workload clusters stay valid, and the command lists them."
+      "Ends all sessions of a user, and invalidates the user's one-time sign-in links.",
+      "The user can sign in again unless the OIDC issuer prevents it."
+          + " The user's certificates for workload clusters are not revoked; the command lists them."
     },
     footer = {"", "Example:", "  clusterctl revoke sessions dev@example.com"})
 final class RevokeSessions implements Runnable {

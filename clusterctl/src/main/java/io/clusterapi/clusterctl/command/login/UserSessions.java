@@ -29,14 +29,16 @@ final class UserSessions {
   @Parameters(
       index = "0",
       paramLabel = "USER",
-      description = "User name, or the display name or email address from the OIDC issuer.")
+      description =
+          "The user's name in the management plane, or the user's display name or email address at"
+              + " the OIDC issuer.")
   private String user;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
       defaultValue = "text",
-      description = "text or json. Default: text.")
+      description = "Output format: text or json. Default: text.")
   private Format format;
 
   /** People choose their display names, so the user name is always shown too. */
@@ -62,7 +64,8 @@ final class UserSessions {
     printGrants(terminal, grants);
     if (!found.has("displayName") && found.path("sessions").isEmpty() && grants.isEmpty()) {
       terminal.warn(
-          "No user \"%s\" is known. Check the spelling, or use the user name from the history."
+          ("The management plane has no record of the user \"%s\"."
+                  + " Check the spelling, or use the user name that a cluster's history shows.")
               .formatted(user));
     }
   }
@@ -77,7 +80,10 @@ final class UserSessions {
     } catch (ApiFailure failure) {
       throw switch (failure.code()) {
         case 400 -> new Failure(failure.getMessage(), "");
-        case 404 -> new Failure(failure.getMessage(), "The management plane needs release 0.8.");
+        case 404 ->
+            new Failure(
+                failure.getMessage(),
+                "This command requires a management plane of release 0.8 or later.");
         default -> failure;
       };
     }

@@ -34,7 +34,7 @@ final class ArchiveOptions {
       names = "--step-timeout",
       paramLabel = "SECONDS",
       converter = Seconds.class,
-      description = "How long a step waits for a service. Default: 300.")
+      description = "How long each step waits for a service. Default: 300 seconds.")
   void setStepTimeout(int seconds) {
     if (seconds < 1) {
       throw new CommandLine.ParameterException(
@@ -63,7 +63,7 @@ final class ArchiveOptions {
     }
     if (passphrase.indexOf('\uFFFD') >= 0) {
       throw new Failure(
-          PASSPHRASE + " has characters that this locale cannot read.",
+          PASSPHRASE + " contains characters that cannot be decoded in the current locale.",
           "Specify a file with --passphrase-file.");
     }
     return passphrase;

@@ -29,7 +29,9 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Moves the clusters in a namespace to another management plane.",
-      "Removes all objects in the namespace from the source, and stores them in the target with the same UIDs. No cloud resources change. If the command is interrupted, run it again to resume, or add --abort to roll back."
+      "Removes all objects in the namespace from the source management plane, and stores them"
+          + " in the target management plane with the same UIDs. No cloud resources change."
+          + " If the command is interrupted, run it again to resume, or add --abort to roll back."
     })
 public final class MoveCommand implements Runnable {
 
@@ -77,21 +79,26 @@ public final class MoveCommand implements Runnable {
       names = "--from-directory",
       paramLabel = "DIR",
       description =
-          "Imports all clusters from the backup in this directory into the target. Their source must no longer manage them.")
+          "Imports all clusters from the backup in this directory into the target management plane."
+              + " Use this option only if the source management plane no longer manages those clusters.")
   private Path fromDirectory;
 
   @Option(
       names = "--from-upstream",
       paramLabel = "PATH",
       description =
-          "Migrates clusters from upstream Cluster API. PATH is its management cluster's kubeconfig, or a directory written by upstream's move --to-directory.")
+          "Migrates clusters from upstream Cluster API."
+              + " PATH is the kubeconfig of the upstream management cluster, or a directory written by"
+              + " upstream's clusterctl move --to-directory.")
   private Path fromUpstream;
 
   @Option(
       names = "--to-upstream",
       paramLabel = "PATH",
       description =
-          "Migrates clusters to upstream Cluster API. PATH is its management cluster's kubeconfig, or an empty directory for upstream's move --from-directory.")
+          "Migrates clusters to upstream Cluster API."
+              + " PATH is the kubeconfig of the upstream management cluster, or an empty directory in"
+              + " which to write the files for upstream's clusterctl move --from-directory.")
   private Path toUpstream;
 
   @Option(
@@ -164,7 +171,8 @@ public final class MoveCommand implements Runnable {
         toKubeconfig == null ? management.connect(terminal) : connect(toKubeconfig, toContext);
     refuse(
         upstream.isAt(api),
-        "the kubeconfig for upstream Cluster API points to this management plane's own API");
+        "the kubeconfig given to --from-upstream or --to-upstream points to this management"
+            + " plane; specify the kubeconfig of the cluster that runs upstream Cluster API");
     UpstreamMover mover = new UpstreamMover(terminal.out()::println, dryRun, upstream, plane(api));
     if (abort) {
       mover.abort(inward ? Move.Side.TARGET : Move.Side.SOURCE);

@@ -31,7 +31,11 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Restores a backup onto an empty management plane.",
-      "The restore fences the old management plane, and adopts instances that were created after the backup. Clusters that still differ from their cloud resources are held (not reconciled), and the command then exits with 3. If it is interrupted, run it again. To restore a workload cluster's etcd, see clusterctl snapshot."
+      "The restore stops the old management plane from managing the clusters (fencing), and"
+          + " adopts instances that were created after the backup."
+          + " If a cluster's objects still differ from its cloud resources, the cluster is held (not"
+          + " reconciled), and the command exits with code 3. If the command is interrupted, run it again."
+          + " To restore a workload cluster's etcd, see clusterctl snapshot."
     })
 public final class RestoreCommand implements Callable<Integer> {
   private final Terminal terminal;
@@ -44,45 +48,55 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "A backup file written by clusterctl backup.")
   private Path file;
 
-  @Option(names = "--verify", description = "Only checks the file. Needs no management plane.")
+  @Option(
+      names = "--verify",
+      description = "Checks the backup file without restoring it. Needs no management plane.")
   private boolean verify;
 
   @Option(
       names = "--drill",
       description =
-          "Copies the backup to an empty management plane and compares it, but changes no cluster or cloud.")
+          "Rehearses the restore: copies the backup to an empty management plane and compares its"
+              + " objects with the cloud resources, but changes no cluster or cloud resource.")
   private boolean drill;
 
   @Option(
       names = "--status",
       description =
-          "Compares the held clusters with their cloud resources again, and lists the differences.")
+          "Lists the clusters that are held (not reconciled) after a restore, and how their"
+              + " objects currently differ from their cloud resources.")
   private boolean status;
 
   @Option(
       names = "--release",
       paramLabel = "NAME",
       description =
-          "Resumes reconciliation of a held cluster, and lists the Machines that its specs delete. May be repeated.")
+          "Resumes reconciliation of a cluster that a restore has put on hold, and lists the"
+              + " Machines that will be deleted as a result. May be repeated.")
   private List<String> released = new ArrayList<>();
 
   @Option(
       names = "--take-back",
       paramLabel = "NAME",
       description =
-          "Takes a held cluster back from the management plane that took it over, and fences that one. May be repeated.")
+          "Takes back a cluster that another management plane has taken over."
+              + " This management plane resumes reconciling the cluster, and the other one stops. May be repeated.")
   private List<String> takenBack = new ArrayList<>();
 
   @Option(
       names = "--in-place",
       description =
-          "Restores without a file, after the database has lost its latest changes: compares all clusters, adopts instances, and resumes.")
+          "Recovers without a backup file after the database has lost its latest changes."
+              + " Compares all clusters with their cloud resources, adopts newer instances, and resumes"
+              + " reconciliation.")
   private boolean inPlace;
 
   @Option(
       names = "--force",
       description =
-          "With --release, skips comparing the cluster with its cloud resources again. With --in-place, proceeds although no service has found a loss.")
+          "With --release, resumes reconciliation of the cluster without first comparing its"
+              + " objects with its cloud resources."
+              + " With --in-place, runs the recovery even if no service has detected that the database lost changes.")
   private boolean force;
 
   @Mixin private PlaneOptions management;
@@ -100,7 +114,9 @@ public final class RestoreCommand implements Callable<Integer> {
                 .count()
             != 1,
         "specify exactly one of FILE, --status, --release, --take-back and --in-place");
-    refuse(drill && (file == null || verify), "--drill needs FILE, and excludes --verify");
+    refuse(
+        drill && (file == null || verify),
+        "--drill needs FILE, and cannot be combined with --verify");
     refuse(force && released.isEmpty() && !inPlace, "--force needs --release or --in-place");
     refuse(verify && file == null, "--verify needs FILE");
     Optional<PlaneRestore> backup =

@@ -56,8 +56,8 @@ public final class OperationOptions {
     Optional<ManagedService> service = ManagedService.ofCluster(found);
     if (service.isPresent()) {
       throw new Failure(
-          ("%s runs the control plane of Cluster %s, and provides no access to its etcd or its"
-                  + " private keys.")
+          ("The managed service %s runs the control plane of Cluster %s, and provides no access to"
+                  + " the cluster's etcd or private keys.")
               .formatted(service.get().name(), cluster),
           remedy);
     }

@@ -35,7 +35,7 @@ public record RepeatableOrder(
     terminal
         .out()
         .printf(
-            "Created %s %s/%s. It continues even if this command exits.%n",
+            "Created %s %s/%s. The operation continues even if this command exits.%n",
             kind, client.namespace(), name);
     return name;
   }
@@ -106,7 +106,8 @@ public record RepeatableOrder(
       terminal
           .err()
           .printf(
-              "Warning: the annotation %s is out of date: %s%n",
+              "Warning: could not update the annotation %s, which clusterctl uses to recognize a"
+                  + " repeated command: %s%n",
               Receipts.ANNOTATION, failure.getMessage());
     }
   }

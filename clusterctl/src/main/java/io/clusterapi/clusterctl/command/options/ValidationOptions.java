@@ -15,7 +15,8 @@ public final class ValidationOptions {
       paramLabel = "IMAGE",
       defaultValue = "docker.io/library/busybox:1.35.0",
       description =
-          "BusyBox image of the test Pods, such as a copy in an air gap. Default: ${DEFAULT-VALUE}.")
+          "BusyBox image for the test Pods, such as a mirrored copy in an air-gapped environment."
+              + " Default: ${DEFAULT-VALUE}.")
   private String image;
 
   @Option(
@@ -27,7 +28,7 @@ public final class ValidationOptions {
 
   @Option(
       names = "--skip-volume",
-      description = "Tests no volume, for a cluster without a CSI driver.")
+      description = "Skips the volume test. Use it for a cluster without a CSI driver.")
   private boolean skipVolume;
 
   @Option(
@@ -44,15 +45,18 @@ public final class ValidationOptions {
 
   public ValidationRequest request(int timeoutSeconds) {
     if (maxNodes < 2 || maxNodes > NODE_LIMIT) {
-      throw new Failure("--max-nodes is " + maxNodes + ".", "Use 2 to " + NODE_LIMIT + ".");
+      throw new Failure(
+          "--max-nodes is " + maxNodes + ", which is outside the allowed range.",
+          "Use 2 to " + NODE_LIMIT + ".");
     }
     if (timeoutSeconds < 1) {
       throw new Failure(
-          "--timeout is " + timeoutSeconds + " seconds.", "Use a duration such as 5m.");
+          "--timeout is " + timeoutSeconds + " seconds, which is too short.",
+          "Use a duration such as 5m.");
     }
     if (!image.matches("\\S+")) {
       throw new Failure(
-          "--test-image is \"" + image + "\".",
+          "--test-image is \"" + image + "\", which is not a valid image name.",
           "Specify an image, such as registry.example.com/busybox:1.35.0.");
     }
     return new ValidationRequest(

@@ -55,7 +55,7 @@ public final class Check implements Callable<Integer> {
       names = {"-f", "--file"},
       required = true,
       paramLabel = "FILE",
-      description = "One Cluster with its objects; - reads standard input.")
+      description = "Manifests that contain one Cluster and its objects; - reads standard input.")
   private List<String> files;
 
   @Option(
@@ -78,7 +78,8 @@ public final class Check implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "The files have no Cluster.", "Specify all files of the cluster with -f."));
+                        "The files contain no Cluster.",
+                        "Specify all files of the cluster with -f."));
     ApiClient api = management.connect(terminal);
     String namespace = cluster.at("/metadata/namespace").asText();
     ObjectNode request = Mapper.json().createObjectNode();

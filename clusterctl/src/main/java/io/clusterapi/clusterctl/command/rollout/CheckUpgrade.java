@@ -47,20 +47,25 @@ public final class CheckUpgrade implements Callable<Integer> {
       names = "--to",
       paramLabel = "VERSION",
       description =
-          "Kubernetes version to check. Default: the versions in the spec, such as those of an upgrade that awaits approval.")
+          "Kubernetes version that you plan to upgrade to."
+              + " Default: the versions already set in the cluster's specs, for example by an upgrade"
+              + " that is waiting for approval.")
   private String to;
 
   @Option(
       names = "--via",
       split = ",",
       paramLabel = "VERSION",
-      description = "See the same option of upgrade cluster.")
+      description =
+          "Patch releases to use for the intermediate minor versions, if the upgrade spans several"
+              + " minor versions. See the same option of clusterctl upgrade cluster.")
   private List<String> via = new ArrayList<>();
 
   @Option(
       names = "--image",
       paramLabel = "[GROUP:]VERSION=IMAGE",
-      description = "See the same option of upgrade cluster.")
+      description =
+          "Machine image to use for a Kubernetes version. See the same option of clusterctl upgrade cluster.")
   private Map<String, String> images = new LinkedHashMap<>();
 
   @Option(

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "plan",
     description =
-        "Shows which clusters a rollout will change, in what order, and their earliest start times.",
+        "Shows which clusters a rollout will change, in what order, and the earliest time at"
+            + " which each change can start.",
     footer = {
       "",
       "Examples:",
@@ -40,14 +41,17 @@ final class PlanRollout implements Callable<Integer> {
       names = {"-f", "--file"},
       paramLabel = "FILE",
       description =
-          "Manifests to plan as if they were applied; - reads standard input. Default: only the pending changes.")
+          "Manifests whose changes are included in the plan, without being applied; - reads"
+              + " standard input. Default: the plan covers only the changes that are already pending.")
   private List<String> files = new ArrayList<>();
 
   @Option(
       names = "--each",
       paramLabel = "DURATION",
       defaultValue = "0s",
-      description = "Estimated duration of one cluster's rollout, such as 20m. Default: zero.")
+      description =
+          "Estimated duration of one cluster's rollout, such as 20m, used to calculate the start times."
+              + " Default: 0s.")
   private String each;
 
   @Option(names = "--all", description = "Lists all clusters, even in large stages.")

@@ -92,7 +92,7 @@ final class PlanTopology implements Callable<Integer> {
             api.map(management::namespace).orElseGet(management::namespaceOffline));
     if (proposal.isEmpty()) {
       throw new Failure(
-          "The files have no Cluster, ClusterClass or template.", "Check the paths after -f.");
+          "The files contain no Cluster, ClusterClass or template.", "Check the paths after -f.");
     }
     List<Cluster> clusters =
         proposal.affected().stream()
@@ -101,7 +101,7 @@ final class PlanTopology implements Callable<Integer> {
     if (only != null && clusters.isEmpty()) {
       throw new Failure(
           "The files do not affect the cluster " + only + ".",
-          "Omit --cluster to see which clusters they affect.");
+          "Omit --cluster to see which clusters the files affect.");
     }
     PlanReport report = new PlanReport(stored);
     Map<Path, ObjectNode> written = new LinkedHashMap<>();
@@ -163,7 +163,8 @@ final class PlanTopology implements Callable<Integer> {
     } catch (IOException e) {
       throw new Failure(
           "The directory " + output + " already exists or cannot be written.",
-          "Specify a new directory in an existing one with --output-directory.");
+          "Set --output-directory to a directory that does not exist yet, and whose parent"
+              + " directory is writable.");
     }
   }
 }

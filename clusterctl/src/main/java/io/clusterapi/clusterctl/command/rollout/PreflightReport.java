@@ -43,8 +43,8 @@ final class PreflightReport {
     if (!holding(status).isEmpty()) {
       String suffix = status.version == null ? "" : "@" + status.version;
       out.printf(
-          "%nUnder a RolloutPolicy these findings block the upgrade. To waive them, add this"
-              + " annotation to the Cluster:%n  %s=%s%n",
+          "%nIf a RolloutPolicy applies to the cluster, these findings block the upgrade."
+              + " To waive them, add this annotation to the Cluster:%n  %s=%s%n",
           PreflightWaiver.ANNOTATION,
           status.findings.stream()
               .filter(UpgradeFinding::blocks)

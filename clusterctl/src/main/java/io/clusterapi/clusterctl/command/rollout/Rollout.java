@@ -71,7 +71,7 @@ public final class Rollout implements Runnable {
     if (isAfter(after, now)) {
       throw new Failure(
           target.label() + " already has a rollout scheduled at " + after + ".",
-          "Wait for it, or remove spec.rollout.after first.");
+          "Wait for the scheduled rollout, or remove the object's spec.rollout.after and run the command again.");
     }
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     if (target.type().kind().equals("MachinePool")) {
@@ -89,7 +89,7 @@ public final class Rollout implements Runnable {
                     ? " will be rolled out when its stage and maintenance windows allow it."
                         + " See: clusterctl rollout status -n "
                         + target.namespace()
-                    : " is being replaced."));
+                    : " is being rolled out: its Machines will be replaced."));
   }
 
   private static void requireReplaceable(Target target) {
@@ -99,9 +99,9 @@ public final class Rollout implements Runnable {
       String source =
           ManagedService.findBooting(infrastructure).isPresent() ? "image" : "launch template";
       throw new Failure(
-          "%s has a %s, whose nodes are replaced only when the version or the %s changes."
+          "%s uses an %s, whose nodes are replaced only when the version or the %s changes."
               .formatted(target.label(), infrastructure, source),
-          "Delete its Machines one after the other with kubectl delete machine.");
+          "To replace the nodes now, delete the pool's Machines one at a time with kubectl delete machine.");
     }
   }
 
@@ -161,7 +161,8 @@ public final class Rollout implements Runnable {
               paramLabel = "ID",
               defaultValue = "",
               description =
-                  "Change ID from rollout status. The command fails if the pending changes no longer match it.")
+                  "ID of the change to approve, as shown by clusterctl rollout status."
+                      + " The command fails if the pending changes no longer match this ID.")
           String change) {
     terminal
         .out()
@@ -176,7 +177,7 @@ public final class Rollout implements Runnable {
   void skip(
       @Mixin Management management,
       @Parameters(paramLabel = "CLUSTER", description = "Name of the cluster.") String name,
-      @Option(names = "--always", description = "Also skips the cluster's future changes.")
+      @Option(names = "--always", description = "Skips the cluster in future rollouts too.")
           boolean always,
       @Option(names = "--undo", description = "Includes the cluster again.") boolean undo) {
     if (always && undo) {
@@ -200,7 +201,8 @@ public final class Rollout implements Runnable {
 
   @Command(
       name = "release",
-      description = "Allows a cluster to roll out an urgent change without waiting for its turn.")
+      description =
+          "Allows a cluster to roll out an urgent change before the rollout reaches its stage.")
   void release(
       @Mixin Management management,
       @Parameters(paramLabel = "CLUSTER", description = "Name of the cluster.") String name,
@@ -209,7 +211,8 @@ public final class Rollout implements Runnable {
               paramLabel = "ID",
               defaultValue = "",
               description =
-                  "Change ID from rollout status. Required for an edit that is queued behind a credential rotation.")
+                  "ID of the urgent change, as shown by clusterctl rollout status."
+                      + " Required if the change is waiting for a credential rotation to finish.")
           String change) {
     Steering steering = steering(management);
     terminal.out().println(steering.release(standing(steering, name), change));
@@ -232,8 +235,8 @@ public final class Rollout implements Runnable {
     String[] parts = resource.split("/", -1);
     if (parts.length != 2 || parts[1].isEmpty()) {
       throw new Failure(
-          "\"" + resource + "\" does not name an object.",
-          "Write it as KIND/NAME, for example md/demo-md-0.");
+          "\"" + resource + "\" is not a valid object reference.",
+          "Specify the object as KIND/NAME, for example md/demo-md-0.");
     }
     ApiClient api = management.connect(terminal);
     ResourceType type =
@@ -245,8 +248,8 @@ public final class Rollout implements Runnable {
               type(api, "controlplane.cluster.x-k8s.io", "KubeadmControlPlane");
           default ->
               throw new Failure(
-                  "The machines of a " + parts[0] + " cannot be rolled out.",
-                  "Name a machinedeployment (md), a machinepool (mp) or a kubeadmcontrolplane (kcp).");
+                  "clusterctl rollout does not support the kind " + parts[0] + ".",
+                  "Specify a machinedeployment (md), a machinepool (mp) or a kubeadmcontrolplane (kcp).");
         };
     String namespace = management.namespace(api);
     ObjectNode object =
@@ -261,7 +264,7 @@ public final class Rollout implements Runnable {
                             + " in the namespace "
                             + namespace
                             + ".",
-                        "List them with kubectl get "
+                        "List the objects with kubectl get "
                             + type.plural()
                             + " -A, and specify the namespace with -n."));
     return new Target(api, type, namespace, parts[1], object);
@@ -273,7 +276,7 @@ public final class Rollout implements Runnable {
             () ->
                 new Failure(
                     "The management API does not serve " + kind + ".",
-                    "Check that its services are running."));
+                    "Check that the management plane's services are running."));
   }
 
   private static boolean isAfter(String time, Instant now) {

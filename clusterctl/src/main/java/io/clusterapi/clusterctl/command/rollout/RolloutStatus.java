@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
 /** {@code rollout status}. */
 @Command(
     name = "status",
-    description = "Shows the stages of each rollout, and what each held cluster is waiting for.",
+    description =
+        "Shows the stages of each rollout, and what each cluster with a pending change is waiting for.",
     footer = {
       "",
       "Exit codes: 0 complete, 3 in progress, 4 stopped by a failure,",
@@ -67,7 +68,8 @@ final class RolloutStatus implements Callable<Integer> {
   @Option(
       names = "--keep-going",
       description =
-          "Keeps watching when a failure has stopped the rollout, for example after you revert the change.")
+          "Keeps watching even if a failure has stopped the rollout."
+              + " Use it, for example, to wait for recovery after you revert the failed change.")
   private boolean keepGoing;
 
   @Option(

@@ -55,14 +55,18 @@ public final class UndoUpgrade implements Runnable {
   @Option(
       names = "--image",
       paramLabel = "[GROUP:]VERSION=IMAGE",
-      description = "Machine image for the older version. See the same option of upgrade cluster.")
+      description =
+          "Machine image to use for the older Kubernetes version."
+              + " See the same option of clusterctl upgrade cluster.")
   private Map<String, String> images = new LinkedHashMap<>();
 
   @Option(
       names = "--waive",
       paramLabel = "CHECK",
       split = ",",
-      description = "Skips one of the restore's checks. See the same option of snapshot restore.")
+      description =
+          "Skips one of the checks that run before the snapshot is restored."
+              + " See the same option of clusterctl snapshot restore.")
   private List<String> waived = new ArrayList<>();
 
   @Option(names = "--dry-run", description = "Prints the plan and changes nothing.")
@@ -78,7 +82,7 @@ public final class UndoUpgrade implements Runnable {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "1800",
-      description = "How long to wait without progress. Default: 1800.")
+      description = "How long to wait while the cluster makes no progress. Default: 1800 seconds.")
   private int timeoutSeconds;
 
   public UndoUpgrade(Terminal terminal) {
@@ -144,8 +148,8 @@ public final class UndoUpgrade implements Runnable {
         .ifPresent(
             earlier ->
                 out.printf(
-                    "The upgrade had begun when that snapshot was taken. To roll back further,"
-                        + " add --snapshot %s.%n",
+                    "The selected snapshot was taken after the upgrade had begun."
+                        + " To roll back further, add --snapshot %s.%n",
                     MovingObjects.name(earlier)));
     out.printf(
         "All data written to etcd after %s will be lost. The cluster's API is down during"
@@ -160,7 +164,7 @@ public final class UndoUpgrade implements Runnable {
             && terminal.ask("Type the cluster's name to begin: ").equals(name))) {
       throw new Failure(
           "The undo was not confirmed. Nothing has changed.",
-          terminal.interactive() ? "" : "Add --yes to begin it.");
+          terminal.interactive() ? "" : "To confirm without a prompt, add --yes.");
     }
     ObjectNode cluster = facts.objects().cluster();
     String restore = client.nameAt(terminal.clock().instant());
@@ -185,7 +189,7 @@ public final class UndoUpgrade implements Runnable {
             new ClusterFollower(client.api(), client.namespace(), name, patience), out::println);
     client.awaitChecks(restore, patience);
     run.declare(plan);
-    out.println("Make these edits in Git too:");
+    out.println("If you keep the cluster's manifests in Git, make these edits there too:");
     plan.editsForGit(readFacts(client)).forEach(out::println);
     try {
       String last =
@@ -194,19 +198,23 @@ public final class UndoUpgrade implements Runnable {
               .at("/status/lastSnapshot")
               .asText();
       if (!last.isEmpty()) {
-        out.println("The snapshot " + last + " has the state from before the undo.");
+        out.println(
+            "The etcd data as it was just before this rollback is saved in the snapshot "
+                + last
+                + ".");
       }
     } catch (Failure failure) {
       if (isRejected(restore, client) && run.revert(plan)) {
         throw new Failure(
             failure.text(),
-            "The specs were reverted, so make no edits in Git. Fix the cause and repeat"
-                + " this command.");
+            "The cluster's specs again have the Kubernetes version that they had before this"
+                + " command, so leave your manifests in Git unchanged. Fix the error and repeat this command.");
       }
       throw new Failure(
           failure.text(),
-          ("The specs still declare %s. Fix the cause and repeat this command, or set the newer"
-                  + " version again.")
+          ("This command has already set the older version %s in the cluster's specs."
+                  + " To finish the rollback, fix the error and repeat this command."
+                  + " To abandon the rollback, set the newer version in the specs again.")
               .formatted(plan.version()));
     }
     run.awaitGroups(plan);

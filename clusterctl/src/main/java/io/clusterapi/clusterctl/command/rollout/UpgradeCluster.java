@@ -29,7 +29,12 @@ import picocli.CommandLine.Parameters;
     name = "cluster",
     description = {
       "Upgrades a cluster's Kubernetes version, which replaces its Machines.",
-      "First prints the plan and the findings of upgrade check. Then upgrades the control plane, add-ons and workers, one minor version at a time. Sets the version in the topology, or in the control plane and each MachineDeployment and MachinePool, and copies the machine templates that specify an image. If the command is interrupted, run it again to resume."
+      "First prints the plan and the findings of clusterctl upgrade check."
+          + " Then upgrades the control plane, add-ons and workers, one minor version at a time."
+          + " Sets the version in the Cluster's topology, or in the control plane and each"
+          + " MachineDeployment and MachinePool."
+          + " Machine templates that specify an image are replaced by copies with the new image."
+          + " If the command is interrupted, run it again to resume."
     },
     footer = {
       "",
@@ -56,14 +61,19 @@ public final class UpgradeCluster implements Runnable {
       split = ",",
       paramLabel = "VERSION",
       description =
-          "Patch releases to use for the intermediate minor versions. Default: the newest release that the ClusterClass lists, or the minor version's first release.")
+          "Patch releases to use for the intermediate minor versions, if the upgrade spans several"
+              + " minor versions. Default: the newest release that the ClusterClass lists, or else the"
+              + " minor version's first release.")
   private List<String> via = new ArrayList<>();
 
   @Option(
       names = "--image",
       paramLabel = "[GROUP:]VERSION=IMAGE",
       description =
-          "Machine image for a version, if the templates specify an image. GROUP is the name of a control plane, MachineDeployment or MachinePool. Default: the current image name with its version replaced.")
+          "Machine image to use for a Kubernetes version, if the templates specify an image."
+              + " GROUP is the name of a control plane, MachineDeployment or MachinePool."
+              + " Default: the current image name, with the Kubernetes version in that name replaced by"
+              + " the new version.")
   private Map<String, String> images = new LinkedHashMap<>();
 
   @Option(names = "--dry-run", description = "Prints the plan and changes nothing.")
@@ -79,7 +89,7 @@ public final class UpgradeCluster implements Runnable {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "1800",
-      description = "How long to wait without progress. Default: 1800.")
+      description = "How long to wait while the cluster makes no progress. Default: 1800 seconds.")
   private int timeoutSeconds;
 
   UpgradeCluster(Terminal terminal) {
@@ -126,7 +136,7 @@ public final class UpgradeCluster implements Runnable {
     } catch (Failure failure) {
       throw new Failure(
           failure.text(),
-          "A rollout that has begun continues. Run the same command again to resume the upgrade.");
+          "Any rollout that has already begun continues. Run the same command again to resume the upgrade.");
     }
     out.printf("Cluster %s/%s runs %s.%n", namespace, name, request.to());
   }

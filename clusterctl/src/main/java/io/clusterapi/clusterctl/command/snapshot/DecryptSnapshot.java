@@ -18,7 +18,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "decrypt",
     description =
-        "Decrypts a file from a SnapshotStore offline. The file is either a snapshot for etcdutl, or its manifest, which contains the cluster's certificates and keys.")
+        "Decrypts a file from a SnapshotStore, without connecting to a management plane."
+            + " The file is either an etcd snapshot, which etcdutl can then read, or the snapshot's"
+            + " manifest, which contains the cluster's certificates and keys.")
 final class DecryptSnapshot implements Runnable {
   private final Terminal terminal;
 
@@ -49,7 +51,7 @@ final class DecryptSnapshot implements Runnable {
     Path source = terminal.workingDirectory().resolve(file);
     Path target = terminal.workingDirectory().resolve(output).toAbsolutePath();
     if (!Files.isReadable(source)) {
-      throw new Failure("Cannot read " + file + ".", "Check its path and its permissions.");
+      throw new Failure("Cannot read " + file + ".", "Check the file's path and permissions.");
     }
     if (Files.exists(target) || !Files.isWritable(target.getParent())) {
       throw new Failure(
@@ -62,7 +64,9 @@ final class DecryptSnapshot implements Runnable {
     } catch (IOException e) {
       throw new Failure("Cannot decrypt %s: %s.".formatted(file, e.getMessage()), "");
     }
-    terminal.out().println("Wrote " + output + ". It contains the cluster's secrets unencrypted.");
+    terminal
+        .out()
+        .println("Wrote " + output + ". It contains the cluster's secrets in unencrypted form.");
   }
 
   /** Damage may show only at the end, so the file gets its name last. */

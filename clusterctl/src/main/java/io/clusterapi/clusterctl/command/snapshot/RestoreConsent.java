@@ -12,20 +12,24 @@ final class RestoreConsent {
       names = "--original-uid",
       paramLabel = "UID",
       description =
-          "Recovers the lost Cluster that had this UID, including its data, certificates and keys.")
+          "UID of the original Cluster that the snapshot was taken from, if that Cluster object was lost."
+              + " The restore then recovers the original Cluster's data, certificates and keys.")
   private String originalUid;
 
   @Option(
       names = "--original-endpoint",
       paramLabel = "HOST:PORT",
       description =
-          "API server endpoint of the lost Cluster, which must no longer respond. Default: the endpoint recorded in the snapshot.")
+          "API server endpoint of the original cluster that the snapshot was taken from."
+              + " The restore runs only if this endpoint no longer responds."
+              + " Default: the endpoint recorded in the snapshot.")
   private String originalEndpoint;
 
   @Option(
       names = "--allow-retired-keys",
       description =
-          "Allows restoring a lost Secret even if a credential rotation has retired its key.")
+          "Allows the restore to recreate a missing Secret from the snapshot, even if the Secret"
+              + " contains an old key that a credential rotation has since retired.")
   private boolean allowRetiredKeys;
 
   /** Whether the snapshot is of the Cluster whose data the user asks for. */
@@ -46,7 +50,9 @@ final class RestoreConsent {
       out.println("  Its workers are deleted without a drain, and new ones join.");
     }
     if (allowRetiredKeys) {
-      out.println("  If a key's Secret is lost, retired credentials may work again.");
+      out.println(
+          "  If a Secret with keys is lost, it is restored from the snapshot, so retired"
+              + " credentials may work again.");
     }
   }
 

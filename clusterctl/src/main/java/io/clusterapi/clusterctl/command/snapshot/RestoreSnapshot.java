@@ -59,7 +59,9 @@ final class RestoreSnapshot implements Runnable {
 
   @Option(
       names = "--take-over",
-      description = "Replaces a running restore, once the new one has passed its checks.")
+      description =
+          "Replaces a restore that is already running with this new restore, as soon as the new"
+              + " restore has passed its checks.")
   private boolean takeOver;
 
   @Option(
@@ -70,7 +72,9 @@ final class RestoreSnapshot implements Runnable {
   @Option(
       names = "--declared-spec",
       description =
-          "Creates the new Machine from the control plane's current spec, even if the restore is already running. Default: the last spec that produced a working Machine.")
+          "Creates the new control-plane Machine from the control plane's current spec."
+              + " You can also add this option to a restore that is already running."
+              + " Default: the last spec that produced a working Machine.")
   private boolean declaredSpec;
 
   @Option(
@@ -78,7 +82,10 @@ final class RestoreSnapshot implements Runnable {
       paramLabel = "CHECK",
       split = ",",
       description =
-          "Skips a check: cloud, or etcdutl if that program is installed on the new instance.")
+          "Skips a check that runs before the restore."
+              + " The value \"cloud\" skips the provider's check of the template, image and credentials."
+              + " The value \"etcdutl\" skips the check that the etcd image contains etcdutl; use this"
+              + " value if etcdutl is installed on the new instance.")
   private List<String> waived = new ArrayList<>();
 
   @Option(
@@ -95,7 +102,8 @@ final class RestoreSnapshot implements Runnable {
     OperationClient client = options.connect(terminal);
     ObjectNode cluster =
         options.readSelfManagedCluster(
-            client, "Restore its objects through its API, from your own backup.");
+            client,
+            "Restore the cluster's objects from your own backup, through its Kubernetes API.");
     RepeatableOrder order = new RepeatableOrder(terminal, options, client, KIND);
     List<ObjectNode> restores = client.list(KIND);
     Optional<ObjectNode> running =
@@ -208,8 +216,9 @@ final class RestoreSnapshot implements Runnable {
     if (!isAsked(running)) {
       throw new Failure(
           state,
-          "Add --take-over to replace it, or omit the options that differ from it to watch"
-              + " its progress.");
+          "To replace the running restore, add --take-over."
+              + " To watch its progress instead, repeat this command with only the options that the"
+              + " running restore uses.");
     }
     ObjectNode fields = running.objectNode();
     order.resume(
@@ -217,7 +226,8 @@ final class RestoreSnapshot implements Runnable {
     terminal
         .out()
         .printf(
-            "%s If it is stuck, add --take-over%s.%n", state, tookOver(running) ? " --again" : "");
+            "%s If the restore is stuck, add --take-over%s.%n",
+            state, tookOver(running) ? " --again" : "");
     if (declaredSpec) {
       terminal.out().println(BOOTS_DECLARED);
     }
@@ -232,7 +242,7 @@ final class RestoreSnapshot implements Runnable {
     out.printf(
         "%s will be restored from the snapshot %s.%n",
         MovingObjects.key(cluster), MovingObjects.name(snapshot));
-    running.ifPresent(old -> out.printf("  It takes over from %s.%n", MovingObjects.key(old)));
+    running.ifPresent(old -> out.printf("  This restore replaces %s.%n", MovingObjects.key(old)));
     out.println(
         "  All its control-plane Machines will be deleted. Its API is down during the restore.");
     out.printf(
@@ -248,7 +258,7 @@ final class RestoreSnapshot implements Runnable {
             && terminal.ask("Type the cluster's name to begin: ").equals(client.cluster()))) {
       throw new Failure(
           "The restore was not confirmed. Nothing has changed.",
-          terminal.interactive() ? "" : "Add --yes to begin it.");
+          terminal.interactive() ? "" : "To confirm without a prompt, add --yes.");
     }
     ObjectNode spec =
         cluster

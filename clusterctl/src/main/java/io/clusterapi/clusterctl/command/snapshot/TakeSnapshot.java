@@ -43,7 +43,8 @@ final class TakeSnapshot implements Runnable {
     OperationClient client = options.connect(terminal);
     ObjectNode spec =
         options
-            .readSelfManagedCluster(client, "Back up its objects through its API instead.")
+            .readSelfManagedCluster(
+                client, "Back up the cluster's objects through its Kubernetes API instead.")
             .objectNode()
             .put("storeName", chooseStore(client));
     String snapshot = name == null ? client.nameAt(terminal.clock().instant()) : name;
@@ -65,7 +66,7 @@ final class TakeSnapshot implements Runnable {
     if (stores.isEmpty()) {
       throw new Failure(
           "The namespace %s has no SnapshotStore.".formatted(client.namespace()),
-          "Create one; kubectl explain snapshotstore.spec shows its fields.");
+          "Create a SnapshotStore; kubectl explain snapshotstore.spec shows its fields.");
     }
     if (store == null ? stores.size() > 1 : !stores.contains(store)) {
       throw new Failure(
@@ -73,7 +74,7 @@ final class TakeSnapshot implements Runnable {
               .formatted(
                   client.namespace(),
                   store == null ? "several SnapshotStores" : "no SnapshotStore " + store),
-          "Choose with --store: " + String.join(", ", stores) + ".");
+          "Choose one with --store: " + String.join(", ", stores) + ".");
     }
     return store == null ? stores.get(0) : store;
   }

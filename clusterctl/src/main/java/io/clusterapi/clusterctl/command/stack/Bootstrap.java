@@ -17,7 +17,12 @@ import picocli.CommandLine.Spec;
 /** {@code bootstrap}: hands over to the launcher, which has the programs of a management plane. */
 @Command(
     name = "bootstrap",
-    footer = {"", "This command runs the capi script in this package, or in $CAPI_HOME."})
+    footer = {
+      "",
+      "This command needs the script named capi."
+          + " It looks for the script in $CAPI_HOME if that is set, and otherwise in the release"
+          + " package that contains clusterctl."
+    })
 public final class Bootstrap implements Callable<Integer> {
   private final Terminal terminal;
 
@@ -36,8 +41,9 @@ public final class Bootstrap implements Callable<Integer> {
     Path launcher = home().resolve("capi");
     if (!Files.isRegularFile(launcher)) {
       throw new Failure(
-          "bootstrap needs the whole package, and its script capi was not found.",
-          "Set CAPI_HOME to the directory of the unpacked package, or of a checkout.");
+          "bootstrap needs the capi script from the release package, but did not find it.",
+          "Set CAPI_HOME to the directory of the unpacked release package, or of a Git checkout of"
+              + " this project.");
     }
     List<String> command = new ArrayList<>(List.of(launcher.toString()));
     command.addAll(spec.root().commandLine().getParseResult().expandedArgs());
@@ -51,7 +57,7 @@ public final class Bootstrap implements Callable<Integer> {
       Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
       return process.waitFor();
     } catch (IOException e) {
-      throw new Failure(e.getMessage(), "Check that you may run " + launcher + ".");
+      throw new Failure(e.getMessage(), "Check that you have permission to run " + launcher + ".");
     }
   }
 

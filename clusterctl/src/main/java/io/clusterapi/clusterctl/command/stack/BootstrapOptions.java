@@ -27,7 +27,9 @@ public final class BootstrapOptions {
       names = {"-f", "--file"},
       paramLabel = "FILE",
       description =
-          "Manifest with one Cluster; - reads standard input. Default: the built-in flavor complete, or the default flavor with docker.")
+          "Manifest with one Cluster; - reads standard input."
+              + " Default: the built-in template's flavor named \"complete\" (for the docker provider, its"
+              + " default flavor).")
   public String file;
 
   @Option(
@@ -67,31 +69,35 @@ public final class BootstrapOptions {
   @Option(
       names = "--control-plane-machine-count",
       paramLabel = "N",
-      description = "Number of Machines, if you omit -f. Default: 1.")
+      description = "Number of control-plane Machines, if you omit -f. Default: 1.")
   public Integer controlPlane;
 
   @Option(
       names = "--worker-machine-count",
       paramLabel = "N",
-      description = "Number of Machines, if you omit -f. Default: 1.")
+      description = "Number of worker Machines, if you omit -f. Default: 1.")
   public Integer workers;
 
   @Option(
       names = "--skip-scaling",
-      description = "Skips the test that adds a worker. Use it if the cloud has no spare machine.")
+      description =
+          "Skips the test that adds a worker."
+              + " Use it if your infrastructure has no capacity for an extra machine.")
   public boolean skipScaling;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       converter = Seconds.class,
-      description = "How long to wait for a step that makes no progress. Default: 1800.")
+      description = "How long to wait for a step that makes no progress. Default: 1800 seconds.")
   public int timeout = 1800;
 
   @Option(
       names = "--abort",
       description =
-          "Deletes the unfinished cluster with its machines, and then the temporary management plane. Not possible after the move.")
+          "Cancels an unfinished bootstrap: deletes the new cluster with its machines, and then"
+              + " the temporary management plane."
+              + " This is no longer possible once the objects have been moved to the new cluster.")
   public boolean abort;
 
   @Parameters(

@@ -30,13 +30,14 @@ public final class HostOptions {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "300",
-      description = "Timeout for each step that waits. Default: 300.")
+      description = "Timeout for each step that waits. Default: 300 seconds.")
   private int timeoutSeconds;
 
   public Host connect(Terminal terminal) {
     if (timeoutSeconds < 1) {
       throw Text.failure(
-          "--wait-provider-timeout is " + timeoutSeconds + ".", "Specify 1 second or more.");
+          "--wait-provider-timeout is " + timeoutSeconds + ", which is too short.",
+          "Specify 1 second or more.");
     }
     Kubeconfig found =
         Kubeconfig.read(

@@ -86,7 +86,7 @@ public final class Init implements Runnable {
       String text = InputText.read(option, terminal.workingDirectory(), file, terminal.in());
       if (!text.contains("-----BEGIN CERTIFICATE-----")) {
         throw Text.failure(
-            "%s names %s, which contains no certificate.".formatted(option, file),
+            "%s specifies the file %s, which contains no certificate.".formatted(option, file),
             "Specify a PEM file.");
       }
       return text;

@@ -29,19 +29,24 @@ public final class InstallOptions {
       split = ",",
       paramLabel = "GROUP",
       description =
-          "API groups, or GROUP/VERSION, that the host cluster serves instead of the gateway. Use it for the CRDs of foreign (third-party) providers.")
+          "API groups (GROUP or GROUP/VERSION) that the Kubernetes cluster should serve from CRDs,"
+              + " so that the management plane does not serve them."
+              + " Use it for the CRDs of foreign (third-party) providers.")
   private List<String> left = new ArrayList<>();
 
   @Option(
       names = "--bridge",
       description =
-          "Installs bridge-svc, which connects foreign providers that you install separately.")
+          "Installs the service bridge-svc, which connects the management plane to foreign"
+              + " (third-party) providers that you install separately.")
   private boolean bridge;
 
   @Option(
       names = "--helm-addons",
       description =
-          "Serves HelmChartProxies through the host cluster's API server, and allocates resources for Helm. Cannot be combined with upstream's --addon helm.")
+          "Enables the built-in support for Helm add-ons: adds the kind HelmChartProxy to the"
+              + " management cluster's API, and allocates resources for running Helm."
+              + " Cannot be combined with --addon helm, which installs upstream's Helm provider.")
   private Boolean helm;
 
   @Option(
@@ -74,7 +79,8 @@ public final class InstallOptions {
       names = "--monitoring-label",
       paramLabel = "KEY=VALUE",
       description =
-          "A label by which your Prometheus selects PodMonitors and alerts. An empty value removes it.")
+          "Label to add to the PodMonitors and alerts, so that your Prometheus selects them."
+              + " An empty value removes the label.")
   private Map<String, String> monitoringLabels = new TreeMap<>();
 
   @Option(
@@ -105,7 +111,7 @@ public final class InstallOptions {
           "Omit the option.");
     }
     if (replicas != null && replicas < 1) {
-      throw Text.failure("--replicas is " + replicas + ".", "Specify 1 or more.");
+      throw Text.failure("--replicas is " + replicas + ", which is too low.", "Specify 1 or more.");
     }
     return ChoicesBuilder.builder(
             release.over(helm == null ? known : known.servingHelm(helm)).leaving(left))
@@ -128,7 +134,7 @@ public final class InstallOptions {
     if (!monitoringLabels.isEmpty()
         && !Objects.requireNonNullElse(monitoring, known.monitoring())) {
       throw Text.failure(
-          "--monitoring-label is given, but the installation has no monitoring.",
+          "--monitoring-label is set, but monitoring is not enabled in the installation.",
           "Add --monitoring.");
     }
     monitoringLabels.forEach(

@@ -72,7 +72,7 @@ public final class ProviderOptions {
       String[] parts = given.split(":", 2);
       if (!parts[0].equals("cluster-api")) {
         throw Text.failure(
-            "--core names \"%s\", which is not a core provider.".formatted(parts[0]),
+            "--core specifies \"%s\", which is not a core provider.".formatted(parts[0]),
             "Choose from: cluster-api.");
       }
       requireOwnVersion("--core", parts[0], parts.length == 2 ? parts[1] : "");
@@ -112,9 +112,9 @@ public final class ProviderOptions {
   private static void requireOwnVersion(String option, String name, String version) {
     if (!version.isEmpty() && !version.equals("v" + Version.read())) {
       throw Text.failure(
-          "%s asks for %s:%s, but all providers of this clusterctl are v%s."
+          "%s requests %s:%s, but all providers built into this clusterctl have version v%s."
               .formatted(option, name, version, Version.read()),
-          "Omit the version, or use the clusterctl of that version.");
+          "Omit the provider's version, or use the clusterctl release that matches the requested version.");
     }
   }
 }

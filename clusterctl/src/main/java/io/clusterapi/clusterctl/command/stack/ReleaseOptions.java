@@ -28,26 +28,33 @@ final class ReleaseOptions {
   @Option(
       names = "--image-repository",
       paramLabel = "REGISTRY",
-      description = "Registry that contains the images, as passed to ./capi images --push.")
+      description =
+          "Registry that contains the management plane's images."
+              + " Use the value that you passed to ./capi images --push.")
   private String repository;
 
   @Option(
       names = "--server-image-repository",
       paramLabel = "REGISTRY",
-      description = "Registry mirror for the images of the evaluation Kafka and PostgreSQL.")
+      description =
+          "Registry mirror for the images of the single-Pod Kafka and PostgreSQL that are"
+              + " installed for evaluation.")
   private String serverRepository;
 
   @Option(
       names = "--image-tag",
       paramLabel = "TAG",
       description =
-          "Image tag. The images must come from the same build as this clusterctl. Default: its version.")
+          "Image tag. The images must come from the same build as this clusterctl."
+              + " Default: the version of this clusterctl.")
   private String tag;
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "Applies a setting to all services. KEY= removes it.")
+      description =
+          "Sets a configuration setting, such as capi.log.level, in all services."
+              + " An empty value (KEY=) removes the setting.")
   private Map<String, String> settings = new LinkedHashMap<>();
 
   @Option(
@@ -86,7 +93,7 @@ final class ReleaseOptions {
     if (given != null && !form.matcher(given).matches()) {
       throw Text.failure(
           "%s is \"%s\", which cannot be part of an image's name.".formatted(option, given),
-          "Write it like " + example + ".");
+          "Use a value such as " + example + ".");
     }
     return Optional.ofNullable(given);
   }
@@ -94,7 +101,7 @@ final class ReleaseOptions {
   private static void check(String key, String value) {
     if (!KEY.matcher(key).matches()) {
       throw Text.failure(
-          "--set names \"" + key + "\", which is not a known setting.",
+          "--set specifies \"" + key + "\", which is not a known setting.",
           "Use a key from docs/guide/configuration.md, such as capi.log.level. For an"
               + " environment variable, use --env.");
     }
@@ -104,10 +111,11 @@ final class ReleaseOptions {
   private static void checkVariable(String name, String value) {
     if (!VARIABLE.matcher(name).matches()) {
       throw Text.failure(
-          "--env names \""
+          "--env specifies \""
               + name
               + "\", which is either a setting or not a valid environment variable name.",
-          "Use a name such as HTTPS_PROXY. For a setting, use --set.");
+          "Use an environment variable name such as HTTPS_PROXY."
+              + " For a configuration setting such as capi.log.level, use --set.");
     }
     refuseSecret("--env " + name, SECRET_VARIABLE.matcher(name).matches(), value);
   }
@@ -116,7 +124,7 @@ final class ReleaseOptions {
     if (secretName || SECRET_VALUE.matcher(value).find()) {
       throw Text.failure(
           option + " would put a secret into a ConfigMap.",
-          "clusterctl init --help says how to pass credentials.");
+          "See clusterctl init --help for how to pass credentials.");
     }
   }
 }

@@ -34,7 +34,9 @@ public final class Republish implements Callable<Integer> {
 
   @Option(
       names = "--status",
-      description = "Only shows the phase of each service. Exits with 3 unless all have finished.")
+      description =
+          "Shows each service's republishing progress, and starts nothing."
+              + " Exits with 3 unless all services have finished.")
   private boolean status;
 
   @Option(
@@ -42,7 +44,8 @@ public final class Republish implements Callable<Integer> {
       paramLabel = "SECONDS",
       converter = Seconds.class,
       defaultValue = "1800",
-      description = "How long to wait. Default: 1800 seconds.")
+      description =
+          "How long to wait for all services to finish republishing. Default: 1800 seconds.")
   private long timeoutSeconds;
 
   Republish(Terminal terminal) {
@@ -63,7 +66,7 @@ public final class Republish implements Callable<Integer> {
         throw new Failure(
             "The services have not finished after %d s, and are still republishing."
                 .formatted(timeoutSeconds),
-            "Follow them with clusterctl republish --status.");
+            "Check the progress with clusterctl republish --status.");
       }
       Thread.sleep(POLL.toMillis());
       JsonNode before = state;
@@ -95,7 +98,8 @@ public final class Republish implements Callable<Integer> {
       throw switch (failure.code()) {
         case 404 ->
             new Failure(
-                "This management plane is too old to republish.", "See clusterctl upgrade plan.");
+                "This release of the management plane does not support republishing.",
+                "To upgrade the management plane, see clusterctl upgrade plan.");
         // The usual advice for this code is about manifests.
         case 409 -> new Failure(failure.getMessage(), "");
         default -> failure;

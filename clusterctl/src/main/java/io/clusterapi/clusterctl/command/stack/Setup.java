@@ -29,7 +29,9 @@ public final class Setup implements Runnable {
 
   @Option(
       names = "--evaluation-servers",
-      description = "Also creates the Secrets for Kafka and PostgreSQL in the evaluation overlay.")
+      description =
+          "Also creates the Secrets for the Kafka and PostgreSQL servers that the Kustomize"
+              + " overlay named evaluation installs.")
   private boolean evaluationServers;
 
   Setup(Terminal terminal) {

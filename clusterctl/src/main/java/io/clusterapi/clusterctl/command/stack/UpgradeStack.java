@@ -13,9 +13,12 @@ import picocli.CommandLine.Parameters;
 public final class UpgradeStack {
   private static final String CONTRACT = "v1beta2";
   private static final String SERVERS =
-      "Also upgrades the evaluation Kafka and PostgreSQL. The management API is unavailable while they restart.";
+      "Also upgrades the single-Pod Kafka and PostgreSQL that were installed for evaluation."
+          + " The management API is unavailable while they restart.";
   private static final String FORCE =
-      "Continues even if objects use the higher feature level. They keep their fields, but an older version ignores them.";
+      "Lowers the feature level even if objects use features that need the higher level."
+          + " The objects keep the fields of those features, but an older version of the management"
+          + " plane ignores them.";
 
   private UpgradeStack() {}
 
@@ -50,7 +53,11 @@ public final class UpgradeStack {
       abbreviateSynopsis = true,
       description = {
         "Upgrades the management plane to the version of this clusterctl.",
-        "Performs a rolling update of all services, regardless of the providers that you specify, and then raises the feature level. If the two versions cannot run together, all services are stopped first. A failed upgrade is rolled back if the old version can read the data. If the command is interrupted, run it again."
+        "Performs a rolling update of all services, regardless of the providers that you"
+            + " specify, and then raises the feature level, which enables the new kinds and fields."
+            + " If the old and new versions cannot run together, all services are stopped first."
+            + " A failed upgrade is rolled back if the old version can read the data."
+            + " If the command is interrupted, run it again."
       })
   public static final class Apply implements Runnable {
     private final Terminal terminal;
@@ -101,7 +108,9 @@ public final class UpgradeStack {
       abbreviateSynopsis = true,
       description = {
         "Rolls back the last upgrade of the management plane.",
-        "Lowers the feature level, and returns all services to their previous version. Changes no objects, and fails if that version cannot read the data."
+        "Lowers the feature level, which disables the kinds and fields that the upgrade added,"
+            + " and returns all services to their previous version. Changes no objects."
+            + " Fails if the previous version cannot read the stored data."
       })
   public static final class Rollback implements Runnable {
     private final Terminal terminal;
@@ -132,7 +141,8 @@ public final class UpgradeStack {
       abbreviateSynopsis = true,
       description = {
         "Shows or sets the feature level of the management plane.",
-        "The feature level enables the new kinds, fields and commands of a release. You can raise it only when all processes support the new level."
+        "The feature level is a number that determines which kinds, fields and commands are enabled."
+            + " You can raise it only when all processes of the management plane support the new level."
       })
   public static final class Level implements Runnable {
 
@@ -156,7 +166,10 @@ public final class UpgradeStack {
       PlaneLevel.State state = level == null ? plane.read() : plane.set(level, force);
       terminal.out().printf("The feature level is %d.%n", state.level());
       if (state.highest() > state.level()) {
-        terminal.out().printf("To raise it, run clusterctl upgrade level %d.%n", state.highest());
+        terminal
+            .out()
+            .printf(
+                "To raise the feature level, run clusterctl upgrade level %d.%n", state.highest());
       }
     }
   }

@@ -37,7 +37,7 @@ class DescribeHistoryTest extends CommandTest {
         .hasToString(
             """
             error: There was no cluster demo in the namespace team at 2026-01-01T11:00:00.000Z.
-            It existed from T1 to T2, and since T4. The history goes back to T1.
+            A cluster with that name existed from T1 to T2, and since T4. The history goes back to T1.
             """);
   }
 
@@ -73,13 +73,13 @@ class DescribeHistoryTest extends CommandTest {
         .hasToString(
             """
             Cluster team/demo, since T3. The history goes back to T1, and is kept for at most 7d.
-            Another cluster had this name from T1 to T2: see --uid a.
+            Another cluster had this name from T1 to T2. To see its history, add --uid a.
             There are earlier entries: raise --limit.
 
             T4  MachineDeployment/d changed by alice with a [2J b
                 Scaled
                 spec.a: none -> "x"
-                spec.passwd: changed (the history hides its value)
+                spec.passwd: changed (the history does not show this field's value)
                 and 2 more fields
             T5  MachineSet/s changed by machine-svc, for alice (Scaled MachineDeployment/d)
                 ScalingUp: 1 -> 2

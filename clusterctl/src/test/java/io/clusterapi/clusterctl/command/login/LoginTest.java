@@ -114,7 +114,7 @@ class LoginTest {
     assertThat(run("login", url)).isOne();
     assertThat(output.toString()).contains("does not trust", fingerprintOf(CA));
     assertThat(run("login", url, "--ca-fingerprint=" + fingerprintOf(OTHER))).isOne();
-    assertThat(output.toString()).contains("not that of --ca-fingerprint");
+    assertThat(output.toString()).contains("does not match --ca-fingerprint");
     interactive = true;
     input = "\n";
     assertThat(run("login", url)).isOne();
@@ -154,9 +154,9 @@ class LoginTest {
     serve(OTHER, "127.0.0.1", URI.create(url).getPort());
     posted.clear();
     assertThat(run("login", url)).isOne();
-    assertThat(output.toString()).contains("another CA than at your last login");
+    assertThat(output.toString()).contains("a different CA than at your last login");
     assertThat(run("logout")).isOne();
-    assertThat(output.toString()).contains("its session has not ended");
+    assertThat(output.toString()).contains("the session is still valid on the management plane");
     assertThat(posted).isEmpty();
     assertThat(tokens()).isEmpty();
   }

@@ -256,7 +256,7 @@ class UpgradeClusterTest extends CommandTest {
 
     set("mp", MACHINE + "/infrastructureRef", "kind: AWSManagedMachinePool");
     assertThat(run("rollout", "restart", "mp/mp")).isEqualTo(1);
-    assertThat(err.toString()).contains("Delete its Machines one after the other");
+    assertThat(err.toString()).contains("delete the pool's Machines one at a time");
   }
 
   private void givenEks() {

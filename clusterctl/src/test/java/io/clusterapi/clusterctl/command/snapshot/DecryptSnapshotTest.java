@@ -49,7 +49,7 @@ class DecryptSnapshotTest extends CommandTest {
 
   @Test
   void aWrongKeyOrACutFileLeavesNothing() throws IOException {
-    assertRefused(OTHER_KEY, "none of the keys");
+    assertRefused(OTHER_KEY, "not encrypted with any of the configured keys");
     assertRefused("hunter2", "not 32 bytes");
     Files.write(stored, Arrays.copyOf(Files.readAllBytes(stored), 190_000));
     assertRefused(KEY, "truncated");

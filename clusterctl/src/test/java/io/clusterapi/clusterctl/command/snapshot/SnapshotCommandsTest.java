@@ -153,7 +153,7 @@ class SnapshotCommandsTest extends CommandTest {
     assertFails("no verified snapshot.", "restore", "web", "--yes");
     putSnapshots();
     assertFails("no verified snapshot broken", "restore", "web", "--yes", "--snapshot=broken");
-    assertFails("Add --yes", "restore", "web");
+    assertFails("add --yes", "restore", "web");
     assertThat(out.toString()).contains("2026-01-01T09:00:00Z (3h ago) will be lost");
     assertThat(restoreAndType("y")).isEqualTo(1);
     assertThat(server.object(NEW_RESTORE)).isNull();
@@ -207,7 +207,7 @@ class SnapshotCommandsTest extends CommandTest {
         run("snapshot restore web --yes --wait=false --take-over --waive=cloud".split(" "));
 
     assertThat(exitCode).as(err.toString()).isZero();
-    assertThat(out.toString()).contains("takes over from EtcdRestore team/first");
+    assertThat(out.toString()).contains("This restore replaces EtcdRestore team/first");
     assertThat(server.object(NEW_RESTORE).at("/spec/snapshotName").asText()).isEqualTo("new");
     assertThat(server.object(NEW_RESTORE).at("/spec/waive")).hasToString("[\"cloud\"]");
   }

@@ -95,7 +95,8 @@ class HostChecksTest extends HostClusterTest {
   void clustersWhoseNamespaceIsGoneAreNamed() {
     server.put(object("cluster.x-k8s.io/v1beta2", "Cluster", "demo"));
     ok("init --wait-providers");
-    assertThat(out.toString()).contains("their namespace is gone: team/demo.");
+    assertThat(out.toString())
+        .containsIgnoringWhitespaces("their namespace no longer exists: team/demo.");
     ok("init");
     assertThat(out.toString()).contains("team/demo");
 

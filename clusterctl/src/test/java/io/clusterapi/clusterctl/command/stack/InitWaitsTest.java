@@ -35,7 +35,7 @@ class InitWaitsTest extends HostClusterTest {
   void readyMeansThatKubectlFindsTheKinds() {
     server.aggregated = true;
     server.freshness = "Stale";
-    assertThat(fail(WAIT)).contains("the host cluster's API discovery");
+    assertThat(fail(WAIT)).contains("the Kubernetes cluster's API discovery");
     server.freshness = "Current";
     ok("init --wait-providers");
   }
@@ -47,9 +47,9 @@ class InitWaitsTest extends HostClusterTest {
     serve("postgresql.cnpg.io/v1", "Cluster", true);
     assertThat(fail(OPERATORS))
         .contains(
-            "Kafka capi: it has no status",
+            "Kafka capi: the object has no status",
             "watchAnyNamespace",
-            "Cluster capi-postgres: it has no status");
+            "Cluster capi-postgres: the object has no status");
     assertThat(runningTags()).isEmpty();
 
     server

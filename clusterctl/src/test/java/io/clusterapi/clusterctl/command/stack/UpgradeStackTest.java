@@ -125,7 +125,7 @@ class UpgradeStackTest extends HostClusterTest {
         .put("app.kubernetes.io/component", "service");
     server.put(pod);
     assertThat(run("upgrade", "apply", "--image-tag=next", "--wait-provider-timeout=1")).isOne();
-    assertThat(err.toString()).contains("Pod slow still runs");
+    assertThat(err.toString()).contains("Pod slow is still running");
     assertThat(runningTags()).containsExactly(Version.read());
   }
 

@@ -60,7 +60,8 @@ public final class BrokerProcess implements CreateTopicPolicy {
             && (request.numPartitions() == null || request.numPartitions() == defaultPartitions);
     if (defaults && PROJECT_TOPIC.matcher(request.topic()).matches()) {
       throw new PolicyViolationException(
-          "Topic %s needs a cleanup.policy. The services create it with one."
+          ("Topic %s cannot be created with default settings, because it needs a cleanup.policy."
+                  + " Let the management plane's services create the topic.")
               .formatted(request.topic()));
     }
   }

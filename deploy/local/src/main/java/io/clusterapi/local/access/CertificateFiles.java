@@ -46,7 +46,8 @@ public record CertificateFiles(Path certificate, Path key) {
     String host = AccessSettings.certificateName(url);
     if (AccessSettings.isLoopback(url)) {
       throw invalid(
-          "would not be served, because %s gets the gateway's own certificate. Give %s another host"
+          ("would not be served, because the gateway always uses its own certificate for %s."
+                  + " Set %s to a URL with another host")
               .formatted(host, AccessSettings.URL));
     }
     if (!covers(host)) {
@@ -74,7 +75,8 @@ public record CertificateFiles(Path certificate, Path key) {
     if (caFile.isPresent()
         && !isTrustedBy(readCertificates(AccessSettings.CA_FILE, caFile.get()))) {
       throw invalid(
-          "is not signed by a CA of %s (%s). Append the intermediate CAs to the certificate, or name the right CA"
+          ("is not signed by a CA in %s (%s)."
+                  + " Append the intermediate CAs to the certificate, or specify the CA that signed it")
               .formatted(AccessSettings.CA_FILE, caFile.get()));
     }
   }
@@ -111,7 +113,7 @@ public record CertificateFiles(Path certificate, Path key) {
       return Pem.certificates(readText(setting, file));
     } catch (PkiException e) {
       throw new WrongSetting(
-          "%s: %s: %s. Name a PEM file with certificates."
+          "%s: %s: %s. Specify a PEM file that contains certificates."
               .formatted(setting, file, e.getMessage()));
     }
   }

@@ -86,8 +86,10 @@ public record TopicUsers(Admin admin, KafkaPrefix prefix) {
             });
     if (!named(name).isEmpty()) {
       throw new Failure(
-          "The topic user %s already exists.".formatted(name),
-          "For a new password or other roles, revoke it first: ./capi topic-user revoke " + name);
+          "The Kafka user %s already exists.".formatted(name),
+          "To change a Kafka user's password or roles, revoke the user and create it again: ./capi"
+              + " topic-user revoke "
+              + name);
     }
     TopicUser user =
         new TopicUser(name + "." + randomHex(4), roles.stream().sorted().toList(), prefix);
@@ -126,7 +128,7 @@ public record TopicUsers(Admin admin, KafkaPrefix prefix) {
     List<TopicUser> users = named(name);
     if (users.isEmpty()) {
       throw new Failure(
-          "There is no topic user %s.".formatted(name), "See the users: ./capi topic-user list");
+          "There is no Kafka user %s.".formatted(name), "List the users: ./capi topic-user list");
     }
     for (TopicUser user : users) {
       await(

@@ -96,16 +96,18 @@ public final class Bootstrap {
   private void checkProviders(Set<String> providers) {
     if (!manifest.inContainers() && providers.contains(DockerDescriptor.NAME)) {
       throw new Failure(
-          "The provider docker needs a local container engine, which clusters on %s cannot reach."
+          "The provider docker needs a local container engine, which a management cluster on %s cannot reach."
               .formatted(String.join(", ", manifest.infrastructures())),
-          "Leave docker out of --infrastructure, or list it first.");
+          "Leave docker out of --infrastructure, or list docker first to create the management"
+              + " cluster with the docker provider.");
     }
     if (manifest.inContainers()
         && providers.size() > 1
         && asked.cloud == BootstrapOptions.Cloud.sim) {
       throw new Failure(
-          "A cluster on docker is real, and its Pods cannot reach the simulated clouds.",
-          "Leave the other providers out, or add --cloud real to use the real clouds.");
+          "A management cluster on the docker provider cannot use simulated clouds, because its"
+              + " Pods run on real nodes and cannot reach the simulator.",
+          "List only docker in --infrastructure, or add --cloud real to use the real clouds.");
     }
   }
 
@@ -131,10 +133,13 @@ public final class Bootstrap {
     KubeconfigExpiry.advice(folder.kubeconfig(), manifest.namespace(), manifest.name())
         .forEach(terminal::line);
     if (containers.isPresent()) {
-      terminal.line("Keep %s too: new workers need it.".formatted(shown(folder.images())));
+      terminal.line(
+          "Also keep %s, which contains the images that new workers need."
+              .formatted(shown(folder.images())));
     }
     if (simulated) {
-      terminal.line("The cluster's simulated cloud keeps running. Stop it with ./capi down.");
+      terminal.line(
+          "The cloud simulator that hosts the cluster is still running. To stop the simulator, run ./capi down.");
     }
   }
 
@@ -149,7 +154,7 @@ public final class Bootstrap {
       if (progress.step().isAfter(Step.MOVE)) {
         throw new Failure(
             "Cluster %s already manages itself, and cannot delete itself.".formatted(manifest.id()),
-            "Move it to another management plane with clusterctl move, and delete it there.");
+            "Move the cluster to another management plane with clusterctl move, and delete it there.");
       }
       if (progress.step() != Step.START) {
         startCloud();
@@ -174,15 +179,18 @@ public final class Bootstrap {
                   manifest.id(),
                   String.join(", ", progress.infrastructures()),
                   progress.simulated() ? "sim" : "real"),
-          "Use the same options again, or give the new cluster another name.");
+          "Use the same options to resume that bootstrap, or give the new cluster another name.");
     }
     if (progress.step() != Step.START
         && needs(Step.START)
         && !new ExternalServers(stack).hasPostgres()
         && Files.notExists(folder.plane().data(Component.POSTGRES))) {
       throw new Failure(
-          "The temporary management plane's data is missing, and instances may still exist.",
-          "Restore it, or delete the cloud resources and remove " + shown(folder.root()));
+          "The temporary management plane's data is missing, and the cluster's instances may still"
+              + " exist in the cloud.",
+          "Restore the temporary management plane's data, or delete the cluster's cloud resources"
+              + " manually and remove "
+              + shown(folder.root()));
     }
     store(progress);
   }
@@ -196,7 +204,9 @@ public final class Bootstrap {
                 simulated ? "simulated" : "real"));
     if (manifest.infrastructures().contains("aws") && access.credentials("aws").isEmpty()) {
       terminal.paragraph(
-          "Warning: the environment has no long-term AWS access keys to copy. The cluster needs a static identity, or workers whose IAM role can manage clusters.",
+          "Warning: the environment has no long-term AWS access keys to copy to the new management plane."
+              + " To access AWS, the new management plane needs a static identity, or worker nodes whose"
+              + " IAM role can manage clusters.",
           0);
     }
   }
@@ -390,7 +400,11 @@ public final class Bootstrap {
   private void remove(Consumer<String> out) {
     if (!uid(follow(permanent(out)).until(Bootstrap::pending, out)).equals(progress.uid())) {
       throw new Failure(
-          "The new management plane's Cluster " + manifest.id() + " has an unexpected UID.", "");
+          "Cluster "
+              + manifest.id()
+              + " in the new management plane has an unexpected UID, so it is not the Cluster that this"
+              + " bootstrap created.",
+          "");
     }
     plane.stop();
     folder.deletePlane();
@@ -421,7 +435,9 @@ public final class Bootstrap {
     if (progress.step() == Step.MOVE) {
       move(terminal::line, "--abort");
       if (!clustersLeft().contains(manifest.id())) {
-        throw new Failure("The cluster has already moved.", "Rerun without --abort to finish.");
+        throw new Failure(
+            "The cluster has already moved to the new management plane.",
+            "Rerun without --abort to finish.");
       }
     }
     store(progress.at(Step.CREATE));
@@ -439,7 +455,7 @@ public final class Bootstrap {
     if (!clustersLeft().isEmpty()) {
       throw new Failure(
           "The temporary management plane also manages " + String.join(", ", clustersLeft()) + ".",
-          "Delete or move those clusters first.");
+          "First delete the other clusters, or move them out of the temporary management plane.");
     }
   }
 
@@ -466,7 +482,8 @@ public final class Bootstrap {
         "Run the same bootstrap command again to resume"
             + (needs(Step.START) ? ", or add --abort to delete the cluster." : "."));
     if (plane.runs()) {
-      lines.add("Temporary plane: --kubeconfig " + shown(folder.plane().adminKubeconfig()));
+      lines.add(
+          "Temporary management plane: --kubeconfig " + shown(folder.plane().adminKubeconfig()));
     }
     if (Files.exists(folder.kubeconfig())) {
       lines.add("New cluster: --kubeconfig " + shown(folder.kubeconfig()));

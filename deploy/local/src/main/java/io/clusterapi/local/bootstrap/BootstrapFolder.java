@@ -74,7 +74,8 @@ public record BootstrapFolder(Path root) {
       return new StackRecords(new StateFolder(root)).lock();
     } catch (StartException held) {
       throw new Failure(
-          "Another bootstrap of this cluster is running.", "Wait for it, or stop it.");
+          "Another bootstrap of this cluster is running.",
+          "Wait for the other bootstrap command to finish, or stop it.");
     }
   }
 
@@ -86,7 +87,7 @@ public record BootstrapFolder(Path root) {
     } catch (IOException e) {
       throw new Failure(
           "Cannot read " + progress() + ".",
-          "Restore it: it records which management plane owns the cluster.");
+          "Restore the bootstrap's progress file, because it records which management plane owns the cluster.");
     }
   }
 

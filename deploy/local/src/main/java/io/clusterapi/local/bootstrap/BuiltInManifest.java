@@ -70,12 +70,14 @@ public final class BuiltInManifest {
         ".*--(kafka[= ]strimzi|postgres[= ]cloudnativepg|monitoring(=true)?)( .*)?")) {
       throw new Failure(
           "The built-in manifest installs no operator for Kafka, PostgreSQL or Prometheus.",
-          "Omit those options, or use -f with a manifest that installs the operators.");
+          "Omit --kafka strimzi, --postgres cloudnativepg and --monitoring, or use -f with a"
+              + " manifest that installs the operators they need.");
     }
     if (!options.contains("--image-repository")) {
       throw new Failure(
           "A real cluster needs a registry with the management plane's images.",
-          "Run ./capi images --push REGISTRY, and add: -- --image-repository REGISTRY");
+          "Run ./capi images --push REGISTRY, then repeat the bootstrap command with these"
+              + " arguments appended: -- --image-repository REGISTRY");
     }
     if (cloud.equals("aws") && access.credentials(cloud).isEmpty()) {
       throw new Failure(

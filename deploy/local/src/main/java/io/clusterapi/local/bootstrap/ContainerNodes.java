@@ -59,7 +59,8 @@ final class ContainerNodes {
     String host = settings.computeIfAbsent(HOST, key -> EngineHost.find(environment));
     if (!host.startsWith(UNIX)) {
       throw new Failure(
-          "The container engine is at %s, and the cluster needs its socket.".formatted(host),
+          "The container engine is at %s, but the cluster needs the engine's local Unix socket."
+              .formatted(host),
           "Run bootstrap on the engine's machine, with DOCKER_HOST=unix:///PATH.");
     }
     socket = host.substring(UNIX.length());

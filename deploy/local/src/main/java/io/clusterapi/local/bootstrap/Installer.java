@@ -31,7 +31,8 @@ record Installer(
     for (String option : userOptions) {
       if (option.matches("(--kubeconfig|--wait-provider|--dry-run|--help|-h).*")) {
         throw new Failure(
-            "bootstrap cannot pass %s on to init.".formatted(option), "Leave it out.");
+            "bootstrap cannot pass the option %s to clusterctl init.".formatted(option),
+            "Remove that option.");
       }
     }
     listImages();

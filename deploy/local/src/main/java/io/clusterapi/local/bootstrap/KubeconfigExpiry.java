@@ -30,7 +30,7 @@ final class KubeconfigExpiry {
       return List.of();
     }
     return List.of(
-        "It expires on %s. In the half year before that, fetch the renewed kubeconfig:"
+        "This kubeconfig expires on %s. During the six months before that date, fetch the renewed kubeconfig:"
             .formatted(expiry),
         "  clusterctl get kubeconfig %s -n %s > renewed.kubeconfig".formatted(cluster, namespace));
   }

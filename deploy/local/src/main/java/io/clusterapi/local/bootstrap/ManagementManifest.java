@@ -25,8 +25,10 @@ public record ManagementManifest(
     List<ObjectNode> clusters = ofKind(bundle, "Cluster").toList();
     if (clusters.size() != 1) {
       throw new Failure(
-          "The manifest has %d Clusters, and bootstrap needs one.".formatted(clusters.size()),
-          "Apply other clusters to the management cluster afterwards.");
+          "The manifest has %d Clusters, but bootstrap needs exactly one."
+              .formatted(clusters.size()),
+          "Define only the management cluster in the manifest, and apply any other clusters after"
+              + " the bootstrap.");
     }
     ObjectNode cluster = clusters.get(0);
     String name = checked(cluster, "name", "");
@@ -38,8 +40,9 @@ public record ManagementManifest(
             cluster.at("/spec/topology/workers/machineDeployments").valueStream())
         .noneMatch(workers -> workers.path("replicas").asInt(1) > 0)) {
       throw new Failure(
-          "Cluster %s has no worker, and the services run on workers.".formatted(name),
-          "Give it a MachineDeployment with at least 1 replica.");
+          "Cluster %s has no workers, but the management plane's services must run on workers."
+              .formatted(name),
+          "Add a MachineDeployment with at least 1 replica to the manifest.");
     }
     Set<String> infrastructures = new TreeSet<>();
     bundle.objects().stream()
@@ -49,7 +52,7 @@ public record ManagementManifest(
     if (infrastructures.isEmpty()) {
       throw new Failure(
           "The manifest has no infrastructure provider objects.",
-          "Add the infrastructure of Cluster %s, or its ClusterClass and templates."
+          "Add the infrastructure objects of Cluster %s, or its ClusterClass and templates, to the manifest."
               .formatted(name));
     }
     return new ManagementManifest(
@@ -65,7 +68,7 @@ public record ManagementManifest(
     String value = cluster.path("metadata").path(field).asText(absent);
     if (!value.matches(NAME)) {
       throw new Failure(
-          "metadata.%s of the Cluster is \"%s\".".formatted(field, value),
+          "The Cluster's metadata.%s is \"%s\", which is not valid.".formatted(field, value),
           "Use up to 63 lower-case letters, digits and hyphens.");
     }
     return value;

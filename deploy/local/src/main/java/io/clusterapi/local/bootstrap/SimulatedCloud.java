@@ -27,8 +27,8 @@ final class SimulatedCloud {
         && !records.recorded().contains(Component.SIMULATOR)
         && Files.notExists(asked.state().data(Component.SIMULATOR))) {
       throw new Failure(
-          "The local stack is running with real clouds.",
-          "Add --cloud real, or stop it first: ./capi down");
+          "The local management plane is running with real clouds, but this bootstrap uses simulated clouds.",
+          "Add --cloud real, or stop the local management plane first: ./capi down");
     }
     Map<Component, Integer> ports = new TreeMap<>(asked.ports());
     records.running().forEach((component, process) -> ports.put(component, process.port()));

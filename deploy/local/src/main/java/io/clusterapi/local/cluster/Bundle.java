@@ -57,7 +57,7 @@ public record Bundle(List<ObjectNode> objects) {
             .map(ManifestObject::tree)
             .toList();
     if (objects.isEmpty()) {
-      throw new Failure("The file has no objects.", "Give a file with at least one manifest.");
+      throw new Failure("The file has no objects.", "Specify a file with at least one manifest.");
     }
     return new Bundle(objects);
   }
@@ -194,7 +194,7 @@ public record Bundle(List<ObjectNode> objects) {
                 .map(cluster -> Waits.find(cluster, new ApiWaitSource(api), Instant.now()))
                 .map(wait -> String.join("\n", WaitText.of(wait)))
                 .orElse(
-                    "See what it waits for: kubectl describe %s -n %s %s"
+                    "See what the deletion is waiting for: kubectl describe %s -n %s %s"
                         .formatted(kind.toLowerCase(Locale.ROOT), namespace, name)));
       }
     } catch (InterruptedException e) {

@@ -61,7 +61,7 @@ public final class ContainerEngine {
               throw new Failure(
                   "Real nodes cannot run on the container engine at %s: it %s."
                       .formatted(host, obstacle),
-                  "Fix that, or set DOCKER_HOST to another engine.");
+                  "Fix the engine's configuration, or set DOCKER_HOST to another engine.");
             });
     return info;
   }
@@ -88,7 +88,8 @@ public final class ContainerEngine {
 
   private static Failure noEngine(String host, String why) {
     return new Failure(
-        "Real nodes need a container engine, and none answers at %s: %s.".formatted(host, why),
+        "A container engine is needed to run real nodes, but none answers at %s: %s."
+            .formatted(host, why),
         REMEDY);
   }
 

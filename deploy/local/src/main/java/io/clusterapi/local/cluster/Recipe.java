@@ -112,8 +112,8 @@ public record Recipe(
     }
     if (workers < 0) {
       throw new Failure(
-          "There cannot be %d workers.".formatted(workers),
-          "Choose 0 or more with --worker-machine-count.");
+          "The number of workers cannot be %d.".formatted(workers),
+          "Set --worker-machine-count to 0 or more.");
     }
   }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "backup",
     description = "Writes a backup of this server's installation, with its settings and keys.",
-    footer = "Run it as root. Restore the file with capi install --restore.",
+    footer = "Run this command as root. To restore the backup, use capi install --restore.",
     mixinStandardHelpOptions = true)
 final class BackupCommand implements Runnable {
   private static final Duration STEP_TIMEOUT = Duration.ofMinutes(5);
@@ -35,7 +35,8 @@ final class BackupCommand implements Runnable {
   @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
-      description = "File that contains the passphrase. Default: that of the scheduled backups.")
+      description =
+          "File that contains the passphrase. Default: the passphrase of the scheduled backups.")
   private Path passphraseFile;
 
   @Override
@@ -45,7 +46,7 @@ final class BackupCommand implements Runnable {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "This command needs a server installation.",
+                        "This command works only on a server that was set up with capi install.",
                         "For another management plane, use clusterctl backup."));
     installation.requireRoot();
     String scheduled =
@@ -56,7 +57,7 @@ final class BackupCommand implements Runnable {
     if (passphrase.length() < SHORTEST_PASSPHRASE) {
       throw new Failure(
           "A backup needs a passphrase of at least %d characters.".formatted(SHORTEST_PASSPHRASE),
-          "Name a file with a longer one in --passphrase-file.");
+          "Set --passphrase-file to a file that contains a longer passphrase.");
     }
     InstallationFiles files =
         new ServerFiles(installation).readForBackup(text -> Terminal.error("warning: " + text));

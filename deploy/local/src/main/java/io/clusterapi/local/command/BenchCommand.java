@@ -11,7 +11,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "bench",
-    description = "Runs a benchmark on a separate stack; without a name, lists them.",
+    description =
+        "Runs a benchmark on a separate local management plane. Without a name, lists the benchmarks.",
     mixinStandardHelpOptions = true)
 final class BenchCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", arity = "0..*", description = "The benchmark and its options.")

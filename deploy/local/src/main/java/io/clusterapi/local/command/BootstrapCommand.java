@@ -35,11 +35,13 @@ final class BootstrapCommand implements Runnable {
       }
     }
     if (options.timeout < 1) {
-      throw new Failure("--timeout is " + options.timeout + ".", "Specify at least 1 second.");
+      throw new Failure(
+          "--timeout is " + options.timeout + ", which is too short.",
+          "Specify at least 1 second.");
     }
     if (capi.installation().isPresent()) {
       throw new Failure(
-          "A bootstrap cannot use the installation's state directory.",
+          "The bootstrap command cannot use the state directory of this server's installation.",
           "Set CAPI_LOCAL_STATE to another directory.");
     }
     Options stack = Options.of(capi.project(), capi.settings());
@@ -77,8 +79,8 @@ final class BootstrapCommand implements Runnable {
     if (Stream.of(options.name, options.kubernetesVersion, options.controlPlane, options.workers)
         .anyMatch(Objects::nonNull)) {
       throw new Failure(
-          "With -f, the manifest gives the name, the version and the machine counts.",
-          "Leave those options out.");
+          "With -f, the cluster's name, version and machine counts come from the manifest.",
+          "Remove the command-line options that set the cluster's name, version or machine counts.");
     }
     return Bundle.read(
         Bundle.text(options.file),

@@ -75,8 +75,10 @@ final class BringUp {
     checkBroker(running.contains(Component.KAFKA));
     if (new ServiceNetwork(options).address().isPresent()) {
       throw new Failure(
-          ServiceNetwork.ADDRESS + " works only on an installation.",
-          "Remove it, or run: sudo capi install");
+          "The setting "
+              + ServiceNetwork.ADDRESS
+              + " works only on a server that was set up with capi install.",
+          "Remove " + ServiceNetwork.ADDRESS + " from the settings, or run: sudo capi install");
     }
     if (running.isEmpty()) {
       SettingsHandover settings = new SettingsHandover(options.project(), options.state());
@@ -92,7 +94,7 @@ final class BringUp {
 
     if (running.containsAll(options.components())
         && FurtherReplicas.missing(running, options).isEmpty()) {
-      terminal.line("The stack is already running.");
+      terminal.line("The local management plane is already running.");
     } else {
       complete(running);
     }
@@ -104,15 +106,14 @@ final class BringUp {
     boolean secure = options.access().secure();
     if (runs && broker.requiresLogin() != secure) {
       throw new Failure(
-          "%s is %s, but the running broker was started with %s."
+          "%s is %s, but the running Kafka broker was started with the value %s."
               .formatted(AccessSettings.SECURE, secure, !secure),
-          "To apply the setting, stop the stack first: ./capi down");
+          "To apply the changed setting, stop the management plane first: ./capi down");
     }
     if (!secure && broker.isEmbedded() && !options.components().contains(Component.SIMULATOR)) {
       terminal.line(
-          ("warning: Every user of this machine can act as an administrator through the"
-                  + " Kafka broker. To require authentication, set %s=true in capi.properties, and"
-                  + " restart the stack.")
+          ("warning: Every user of this machine can act as an administrator through the Kafka broker."
+                  + " To require authentication, set %s=true in capi.properties, and restart the management plane.")
               .formatted(AccessSettings.SECURE));
     }
   }
@@ -121,7 +122,7 @@ final class BringUp {
     Set<Component> missing = new TreeSet<>(options.components());
     missing.removeAll(running);
     terminal.line(
-        "The stack is running without %s. Starting the missing components."
+        "The local management plane is running without %s. Starting the missing components."
             .formatted(
                 Stream.concat(
                         missing.stream().map(Component::id),
@@ -165,13 +166,15 @@ final class BringUp {
     terminal.line(
         String.format(
             Locale.ROOT,
-            "The stack is ready after %.1f s.",
+            "The local management plane is ready after %.1f s.",
             Duration.between(begin, Instant.now()).toMillis() / 1000.0));
     if (options.training()) {
       terminal.line(
-          "The first ./capi down takes longer: it writes archives that speed up startup.");
+          "The first ./capi down will take longer than usual, because it writes Java class-data"
+              + " archives that speed up later starts.");
     } else if (!Training.isDone(options)) {
-      terminal.line("To halve the startup time, run once after each build: ./capi build");
+      terminal.line(
+          "To halve the startup time, run ./capi build once after each build of the source code.");
     }
     return stack;
   }

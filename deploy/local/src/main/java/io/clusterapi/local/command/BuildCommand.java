@@ -50,7 +50,7 @@ final class BuildCommand implements Callable<Integer> {
                     Locale.ROOT,
                     "Prepared in %.1f s.",
                     Duration.between(start, Instant.now()).toMillis() / 1000.0)
-                : "Everything is prepared.");
+                : "The programs and their class-data archives are up to date.");
     return 0;
   }
 

@@ -17,7 +17,10 @@ import picocli.CommandLine.ParentCommand;
 final class CaCommand implements Runnable {
   @ParentCommand private Capi capi;
 
-  @Option(names = "--topics", description = "Prints the CA certificate for Kafka clients instead.")
+  @Option(
+      names = "--topics",
+      description =
+          "Prints the CA certificate for Kafka clients instead of the one for API clients.")
   private boolean topics;
 
   @Override
@@ -35,9 +38,9 @@ final class CaCommand implements Runnable {
             ca.orElseThrow(
                     () ->
                         new Failure(
-                            "No CA is configured for your certificate, so clients use"
-                                + " their own trust store.",
-                            "If it is a private CA, set %s to its file."
+                            "No CA file is configured for the gateway's certificate, so clients verify that"
+                                + " certificate with their own trust store.",
+                            "If a private CA signed the certificate, set %s to that CA's certificate file."
                                 .formatted(AccessSettings.CA_FILE)))
                 .strip());
   }

@@ -128,8 +128,8 @@ public final class Capi implements Runnable {
     if (installation().isPresent()) {
       throw new Failure(
           "This server's installation is managed by systemd.",
-          ("Use: sudo systemctl %s capi.target\nFor a separate stack, set CAPI_LOCAL_STATE"
-                  + " to a directory.")
+          ("Use: sudo systemctl %s capi.target\nTo run a separate local management plane, set"
+                  + " CAPI_LOCAL_STATE to a directory.")
               .formatted(systemctlVerb));
     }
   }
@@ -150,8 +150,9 @@ public final class Capi implements Runnable {
     }
     return installation().isPresent()
         ? new Failure(
-            "The installation is not running.", "Start it: sudo systemctl start capi.target")
-        : new Failure("The stack is not running.", "Start it: ./capi up --detach");
+            "The installation is not running.",
+            "Start the installation: sudo systemctl start capi.target")
+        : new Failure("The local management plane is not running.", "Start it: ./capi up --detach");
   }
 
   /** Where commands write kubeconfigs. On an installation, that is the caller's own directory. */

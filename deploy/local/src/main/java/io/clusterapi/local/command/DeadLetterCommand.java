@@ -93,13 +93,14 @@ final class DeadLetterCommand implements Runnable {
     if (redriven.outdated() > 0) {
       capi.terminal()
           .line(
-              "%d %s skipped: the topic has a newer state of the same object."
+              "%d %s skipped, because the original topic already has a newer state of the same object."
                   .formatted(redriven.outdated(), records(redriven.outdated())));
     }
     for (DeadLetter lost : redriven.lost()) {
       capi.terminal()
           .line(
-              "%s@%d was too large to keep, and its topic no longer has it; publish it again."
+              ("The record %s@%d was too large to keep as a dead letter, and its topic no longer has it."
+                      + " Publish the original record again.")
                   .formatted(prefix.add(lost.from()), lost.offset()));
     }
     return redriven.lost().isEmpty() ? 0 : 1;

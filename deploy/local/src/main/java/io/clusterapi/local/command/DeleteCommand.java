@@ -12,7 +12,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "delete",
     description =
-        "Deletes the objects in a file, starting with the Clusters and their infrastructure.",
+        "Deletes the objects that a file defines. The Clusters and their infrastructure are deleted first.",
     mixinStandardHelpOptions = true)
 final class DeleteCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;

@@ -57,7 +57,7 @@ final class EventsCommand implements Callable<Integer> {
     if (told == 0) {
       throw new Failure(
           cluster == null
-              ? "Nothing has happened yet."
+              ? "There are no events yet."
               : "There are no events for cluster '%s'.".formatted(cluster),
           "List the clusters: kubectl get clusters --all-namespaces");
     }

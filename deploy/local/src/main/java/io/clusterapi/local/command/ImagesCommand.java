@@ -44,13 +44,16 @@ final class ImagesCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Images to build: service names, clusterctl, or kafka and postgres for test substitutes of the official images. Default: all services and clusterctl.")
+          "Images to build: service names or clusterctl."
+              + " The names kafka and postgres build images that replace the official ones in tests."
+              + " Default: all services and clusterctl.")
   private List<String> names;
 
   @Option(
       names = "--no-class-data",
       description =
-          "Skips the training run that creates class-data archives. The images build faster, but start more slowly.")
+          "Skips the trial run that creates class-data archives."
+              + " The images build faster, but start more slowly.")
   private boolean noClassData;
 
   // In a checkout, the starting script has built programs and bill of materials before.

@@ -43,7 +43,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "install",
     description = "Installs this package as systemd services, or applies changed settings.",
-    footer = "Run it as root. The flags are saved in /etc/capi/capi.properties.",
+    footer = "Run this command as root. The flags are saved in /etc/capi/capi.properties.",
     mixinStandardHelpOptions = true)
 final class InstallCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;
@@ -73,21 +73,25 @@ final class InstallCommand implements Callable<Integer> {
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "Any other setting, except a password. May be repeated.")
+      description =
+          "Sets a setting that has no flag of its own. Passwords are not accepted. May be repeated.")
   private Map<String, String> settings = new LinkedHashMap<>();
 
   @Option(
       names = "--from",
       paramLabel = "DIRECTORY",
       description =
-          "Takes over the clusters and settings of a stopped local stack. Specify its package, checkout or state directory.")
+          "Takes over the clusters and settings of a stopped local management plane (./capi up)."
+              + " Specify the directory of its package or source checkout, or its state directory.")
   private Path from;
 
   @Option(
       names = "--restore",
       paramLabel = "FILE",
       description =
-          "Restores a lost server from its backup: the settings, the keys and the clusters. Exits with 3 if clusters are held.")
+          "Restores the settings, keys and clusters of a lost server from its backup."
+              + " Exits with code 3 if any cluster is held after the restore."
+              + " A held cluster is not reconciled until it is released.")
   private Path backup;
 
   @Option(
@@ -100,7 +104,8 @@ final class InstallCommand implements Callable<Integer> {
   @Option(
       names = "--drill",
       description =
-          "With --restore, only compares the backup with the clouds. Changes no cluster, and fences no server.")
+          "With --restore, runs a recovery drill, which only compares the backup with the cloud"
+              + " resources. The drill changes no cluster, and the original server continues to manage the clusters.")
   private boolean drill;
 
   @Option(names = "--dry-run", description = "Runs the checks and shows the plan. Changes nothing.")
@@ -132,7 +137,9 @@ final class InstallCommand implements Callable<Integer> {
           "Remove it, or add --restore.");
     }
     if (backup != null && from != null) {
-      throw new Failure("--restore and --from each bring their own data.", "Remove one.");
+      throw new Failure(
+          "--restore and --from cannot be used together, because each supplies the installation's data.",
+          "Remove one.");
     }
     try (StackRecords.Lock lock = dryRun ? () -> {} : installation.lock()) {
       return backup == null ? install(installation) : restore(installation);
@@ -253,7 +260,7 @@ final class InstallCommand implements Callable<Integer> {
     if (!ProgramFiles.isPackage(capi.project())) {
       throw new Failure(
           "A source checkout cannot be installed.",
-          "Build a package with ./capi package, and run this command from it.");
+          "Build a package with ./capi package, and run capi install from that package.");
     }
   }
 
@@ -292,8 +299,9 @@ final class InstallCommand implements Callable<Integer> {
         (key, value) -> {
           if (SettingCatalog.is(key, SettingType.Kind.SECRET)) {
             throw new Failure(
-                "--set: %s is a secret, and other users can read a command line.".formatted(key),
-                "Write it into /etc/capi/capi.properties.");
+                "--set: %s is a secret, and other users of this server can read command lines."
+                    .formatted(key),
+                "Add the secret setting to /etc/capi/capi.properties instead of passing it with --set.");
           }
           if (all.put(key, value) != null) {
             throw new Failure("--set and another flag both set %s.".formatted(key), "Remove one.");

@@ -21,7 +21,9 @@ import picocli.CommandLine.ParentCommand;
     name = "kubeconfig",
     description = {
       "Prints the path of the management API's administrator kubeconfig.",
-      "With CLUSTER, writes that cluster's kubeconfig and prints its path. If only a simulated cloud's DNS can resolve the server's name, the kubeconfig uses its IP address."
+      "With CLUSTER, writes that cluster's kubeconfig and prints its path."
+          + " If the API server's host name exists only in a simulated cloud's DNS, the kubeconfig"
+          + " uses the server's IP address."
     },
     mixinStandardHelpOptions = true)
 final class KubeconfigCommand implements Callable<Integer> {
@@ -43,14 +45,15 @@ final class KubeconfigCommand implements Callable<Integer> {
   @Option(
       names = "--external",
       description =
-          "Prints the administrator's kubeconfig for other computers (capi.external-url), instead of a path.")
+          "Prints the contents of an administrator kubeconfig that works on other computers,"
+              + " because it connects to capi.external-url.")
   private boolean external;
 
   @Override
   public Integer call() throws IOException {
     if (external && cluster != null) {
       throw new Failure(
-          "--external is for the management API, and not for a cluster.",
+          "--external applies only to the management API's kubeconfig, not to a cluster's.",
           "Use: clusterctl get kubeconfig " + cluster);
     }
     if (external) {
@@ -66,7 +69,7 @@ final class KubeconfigCommand implements Callable<Integer> {
     Path file = capi.state().adminKubeconfig();
     if (!Files.exists(file)) {
       throw new Failure(
-          "There is no kubeconfig yet: the stack creates it at its first start.",
+          "There is no kubeconfig yet: the management plane creates it when it first starts.",
           capi.notRunning().next());
     }
     return file;

@@ -73,12 +73,13 @@ final class LogsCommand implements Callable<Integer> {
             .toList();
     if (present.isEmpty() && systemd.isPresent()) {
       throw new Failure(
-          "The installation has no %s.".formatted(service), "See its components: sudo capi status");
+          "The installation has no component %s.".formatted(service),
+          "To list the installation's components: sudo capi status");
     }
     if (present.isEmpty()) {
       throw new Failure(
           "There is no log yet%s.".formatted(service == null ? "" : " of " + service),
-          "Start the stack: ./capi up --detach");
+          "Start the management plane: ./capi up --detach");
     }
     boolean several = chosen.size() > 1;
     Map<Component, LogFilter> filters = new TreeMap<>();

@@ -10,11 +10,14 @@ import picocli.CommandLine.Command;
 @Command(
     name = "node-image",
     description =
-        "Builds node images for Docker or Podman from packages, without pulling an image.",
+        "Builds node images for Docker or Podman from Debian and conda-forge packages, without"
+            + " pulling an image.",
     mixinStandardHelpOptions = true)
 final class NodeImageCommand implements Runnable {
   @Override
   public void run() {
-    throw new Failure("The launcher does not build node images.", "Run: ./capi node-image");
+    throw new Failure(
+        "Node images are built by the script ./capi, not by this Java program.",
+        "Run: ./capi node-image");
   }
 }

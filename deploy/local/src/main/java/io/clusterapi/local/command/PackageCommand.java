@@ -19,7 +19,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(
     name = "package",
-    description = "Builds archives and Debian packages, which run without sources and Maven.",
+    description =
+        "Builds release archives and Debian packages, which run without the source code or Maven.",
     mixinStandardHelpOptions = true)
 final class PackageCommand implements Callable<Integer> {
   @ParentCommand private Capi capi;
@@ -56,7 +57,9 @@ final class PackageCommand implements Callable<Integer> {
     }
     if (!Training.findStale(capi.project()).isEmpty()) {
       capi.terminal()
-          .line("This build invalidated the class-data archives. To recreate them: ./capi build");
+          .line(
+              "This build invalidated the Java class-data archives, which speed up startup."
+                  + " To recreate them: ./capi build");
     }
     return 0;
   }
@@ -71,7 +74,8 @@ final class PackageCommand implements Callable<Integer> {
     Path billOfMaterials = capi.project().resolve("target/bom.json");
     if (!Files.exists(billOfMaterials)) {
       throw new Failure(
-          "There is no bill of materials in %s.".formatted(billOfMaterials),
+          "The software bill of materials %s, which a package must include, does not exist."
+              .formatted(billOfMaterials),
           "Run ./capi package in a source checkout; a package cannot be repackaged.");
     }
     return billOfMaterials;

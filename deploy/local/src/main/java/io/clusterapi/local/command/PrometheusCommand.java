@@ -21,7 +21,8 @@ final class PrometheusCommand {
   @ParentCommand private Capi capi;
 
   @Command(
-      description = "Prints a prometheus.yml. Its token reads only metrics and health.",
+      description =
+          "Prints a prometheus.yml. The token in that file can read only metrics and health status.",
       mixinStandardHelpOptions = true)
   void config() {
     GatewayAccess gateway = new GatewayAccess(capi.preparedOptions());
@@ -31,8 +32,8 @@ final class PrometheusCommand {
             .orElseThrow(
                 () ->
                     new Failure(
-                        "This stack serves its metrics only on the services' own ports.",
-                        "Scrape those, or set %s.".formatted(AccessSettings.URL)));
+                        "This management plane serves its metrics only on each service's own port, not through the gateway.",
+                        "Scrape those ports, or set %s.".formatted(AccessSettings.URL)));
     capi.terminal()
         .data(
             """

@@ -67,7 +67,12 @@ final class QuickstartCommand implements Callable<Integer> {
   @Option(
       names = "--kubernetes-version",
       paramLabel = "VERSION",
-      description = "Default: " + Recipe.KUBERNETES + ", with docker " + NODE_IMAGE_VERSION + ".")
+      description =
+          "Kubernetes version (default: "
+              + Recipe.KUBERNETES
+              + ", or "
+              + NODE_IMAGE_VERSION
+              + " with docker).")
   private String kubernetesVersion;
 
   @Option(
@@ -128,7 +133,9 @@ final class QuickstartCommand implements Callable<Integer> {
       capi.terminal().line(obstacle.get());
       bundle = recipe.bundle(chosen);
     } else if (wantsAddons() && !simulated()) {
-      capi.terminal().line("The cluster has add-ons. Do not install a second CNI plugin.");
+      capi.terminal()
+          .line(
+              "The cluster has add-ons, which include a CNI plugin. Do not install a second CNI plugin.");
     }
     bundle.applyAtOnce(api, capi.terminal()::line);
     capi.terminal().line("");
@@ -192,12 +199,13 @@ final class QuickstartCommand implements Callable<Integer> {
     if (requireNonNullElse(cloud, inContainers() ? installed : CloudChoice.sim) != installed) {
       throw new Failure(
           "The installation uses %s clouds.".formatted(installed.adjective()),
-          "To create the cluster there, use --cloud " + installed + ".");
+          "To create the cluster in this installation, use --cloud " + installed + ".");
     }
     if (!options.components().contains(Component.provider(infrastructure))) {
       throw new Failure(
           "The installation does not include the provider %s.".formatted(infrastructure),
-          "Choose another with --infrastructure, or add it: sudo capi install --infrastructure "
+          "Choose an installed provider with --infrastructure, or install the missing provider:"
+              + " sudo capi install --infrastructure "
               + infrastructure);
     }
     return options;
@@ -223,17 +231,21 @@ final class QuickstartCommand implements Callable<Integer> {
     if (stored.isPresent()) {
       return stored
           .filter(cluster -> !cluster.at("/metadata/labels").has(CompleteFlavor.LABEL))
-          .map(cluster -> "The cluster already exists without add-ons, so none are installed.");
+          .map(
+              cluster ->
+                  "No add-ons are installed, because the cluster already exists and was created without them.");
     }
     List<String> missing = simulated() ? List.of() : recipe().findMissingAddonValues(chosen());
     if (!missing.isEmpty()) {
       return Optional.of(
-          "The cluster gets no add-ons, since they need %s. Install a CNI plugin yourself."
+          ("No add-ons are installed, because they need values for %s, and none were given."
+                  + " Install a CNI plugin yourself.")
               .formatted(String.join(" and ", missing)));
     }
     return simulated() && !options.isOnlySimulated()
         ? Optional.of(
-            "This stack also manages real clusters, so simulated add-ons are unavailable.")
+            "No add-ons are installed in this simulated cluster, because the management plane also"
+                + " manages real clusters and therefore does not use the simulated add-on charts.")
         : Optional.empty();
   }
 

@@ -49,7 +49,8 @@ final class RunCommand implements Callable<Integer> {
 
   @Option(
       names = "--prepare",
-      description = "Only creates missing keys and certificates. capi install uses this option.")
+      description =
+          "Creates missing keys and certificates, without starting a component. capi install uses this option.")
   private boolean prepare;
 
   @Override
@@ -63,7 +64,7 @@ final class RunCommand implements Callable<Integer> {
     if (script.isEmpty() || !installation.host().user().equals(InstallLayout.USER)) {
       throw new Failure(
           "Only an installation's systemd units run this command, as the user capi.",
-          "Start them: sudo systemctl start capi.target");
+          "Start the units: sudo systemctl start capi.target");
     }
     UpgradeRecord.requireNoOpenRestore(installation.layout());
     Options options = installation.options();
@@ -82,7 +83,7 @@ final class RunCommand implements Callable<Integer> {
     if (new StackRecords(options.state()).running().containsKey(component)) {
       throw new Failure(
           name + " is already running.",
-          "Stop it first: sudo systemctl stop " + Systemd.unit(component));
+          "Stop the running component first: sudo systemctl stop " + Systemd.unit(component));
     }
     // After an interrupted change of clouds, no provider may act on the other clouds' clusters.
     if (!SettingsFile.read(options.state().cloudChoice())
@@ -90,9 +91,9 @@ final class RunCommand implements Callable<Integer> {
         .strip()
         .equals(CloudChoice.of(options).name())) {
       throw new Failure(
-          "%s is not prepared for %s clouds."
+          "The state directory %s has not been set up by capi install for %s clouds."
               .formatted(options.state().root(), CloudChoice.of(options).adjective()),
-          "Check that its disk is mounted, and run: sudo capi install");
+          "Check that the state directory's disk is mounted, and run: sudo capi install");
     }
     Optional<Failure> removal = new Membership(installation, Terminal::error).findRemoval();
     if (removal.isPresent()) {

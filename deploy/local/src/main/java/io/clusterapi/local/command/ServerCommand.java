@@ -29,13 +29,15 @@ final class ServerCommand {
   @Command(
       name = "invite",
       description =
-          "Writes this installation's settings and keys into an encrypted join file, and prints its key.",
+          "Writes this installation's settings and keys into an encrypted join file for new"
+              + " servers, and prints the key that decrypts the file.",
       mixinStandardHelpOptions = true)
   void invite(@Parameters(paramLabel = "FILE", description = "The file to create.") Path file) {
     String key =
         new ServerJoin(installation(), InstallCommand.steps(), Terminal::error).invite(file);
     Terminal.error(
-        "Wrote %s. With its key, it gives full access. Copy it to each new server, and run there:%n  sudo capi server join %s --address ADDRESS"
+        ("Wrote %s. Anyone who has this file and its key has full access to the installation."
+                + " Copy the file to each new server, and run there:%n  sudo capi server join %s --address ADDRESS")
             .formatted(file, ShellWord.of(file.getFileName())));
     capi.terminal().line(key);
   }
@@ -86,7 +88,9 @@ final class ServerCommand {
 
   @Command(
       name = "remove",
-      description = "Removes a lost or uninstalled server. If it returns, its services stop.",
+      description =
+          "Removes a lost or uninstalled server from the installation."
+              + " If that server comes back online, its services stop.",
       mixinStandardHelpOptions = true)
   void remove(
       @Parameters(

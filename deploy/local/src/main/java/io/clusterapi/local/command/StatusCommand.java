@@ -45,7 +45,7 @@ final class StatusCommand implements Callable<Integer> {
           .line(
               capi.lacksInstallation()
                   ? capi.notRunning().text()
-                  : "Nothing is running. Start it: ./capi up --detach");
+                  : "Nothing is running. Start the management plane: ./capi up --detach");
       return 1;
     }
     boolean anyRuns =
@@ -57,8 +57,8 @@ final class StatusCommand implements Callable<Integer> {
     if (!anyRuns) {
       capi.terminal()
           .line(
-              "Nothing is running: an earlier stack stopped without ./capi down. Start it"
-                  + " again: ./capi up --detach");
+              "Nothing is running: the management plane stopped without ./capi down."
+                  + " Start it again: ./capi up --detach");
       return 1;
     }
     capi.terminal().line(table(all));

@@ -55,8 +55,10 @@ final class StoredCloudChoice {
     CloudChoice chosen = choose(asked, implied);
     if (running.isPresent() && running.get() != chosen) {
       throw new Failure(
-          "The stack is running with %s clouds.".formatted(running.get().adjective()),
-          "Use --cloud %s, or stop it first: ./capi down".formatted(running.get()));
+          "The local management plane is running with %s clouds."
+              .formatted(running.get().adjective()),
+          "Use --cloud %s, or stop the management plane first: ./capi down"
+              .formatted(running.get()));
     }
     return store(chosen);
   }
@@ -79,8 +81,10 @@ final class StoredCloudChoice {
   private CloudChoice choose(CloudChoice asked, CloudChoice implied) throws IOException {
     if (Files.isRegularFile(file().getParent())) {
       throw Text.failure(
-          "The state directory %s was taken over by capi install.".formatted(state.root()),
-          "Use the installation: sudo capi status");
+          "The state directory %s can no longer be used, because capi install imported its data."
+              .formatted(state.root()),
+          "The data now belongs to this server's installation."
+              + " To see the installation's status: sudo capi status");
     }
     Optional<CloudChoice> wanted = Optional.ofNullable(asked == null ? implied : asked);
     Optional<CloudChoice> stored = read();
@@ -102,12 +106,12 @@ final class StoredCloudChoice {
                         "The state directory does not record whether these clusters are real or simulated: "
                             + clusters
                             + ".",
-                        "Add --cloud real or --cloud sim. Later commands remember it."));
+                        "Add --cloud real or --cloud sim. Later commands remember your choice."));
     if (wanted.isPresent() && wanted.get() != actual) {
       throw Text.failure(
           "The state directory has clusters in %s clouds: %s."
               .formatted(actual.adjective(), clusters),
-          ("Use --cloud %s. For %s clouds, delete these clusters first, or set"
+          ("Use --cloud %s. To switch to %s clouds, delete the existing clusters first, or set"
                   + " CAPI_LOCAL_STATE to another directory.")
               .formatted(actual, wanted.get().adjective()));
     }

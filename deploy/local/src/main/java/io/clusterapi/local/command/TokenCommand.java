@@ -18,7 +18,7 @@ final class TokenCommand implements Callable<Integer> {
   public Integer call() {
     if (!Files.exists(capi.state().apiTokens())) {
       throw new Failure(
-          "There is no token yet: the stack creates it when it starts.",
+          "There is no token yet: the management plane creates it when it starts.",
           "Start it: ./capi up --detach");
     }
     capi.terminal().line(ManagementPki.secret(capi.state().apiTokens()).split(",", 2)[0]);

@@ -63,7 +63,7 @@ final class TopicUserCommand {
     print(
         users -> {
           users.revoke(name);
-          return "The topic user %s is revoked.".formatted(name);
+          return "The Kafka user %s is revoked.".formatted(name);
         });
   }
 
@@ -88,13 +88,13 @@ final class TopicUserCommand {
     BrokerAccess broker = new BrokerAccess(capi.preparedOptions());
     if (!broker.isEmbedded()) {
       throw new Failure(
-          "This command manages the embedded broker, and you use your own Kafka.",
-          "Create the user with its tools. docs/guide/topic-users.md lists the ACLs.");
+          "This command manages only the embedded Kafka broker, but you use your own Kafka.",
+          "Create the user with your Kafka's own tools. docs/guide/topic-users.md lists the ACLs.");
     }
     if (!broker.requiresLogin()) {
       throw new Failure(
           "The broker does not require authentication, so it has no users.",
-          "Set %s=true in capi.properties, and restart the stack."
+          "Set %s=true in capi.properties, and restart the management plane."
               .formatted(AccessSettings.SECURE));
     }
     String text =

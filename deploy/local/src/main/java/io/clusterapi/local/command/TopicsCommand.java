@@ -49,7 +49,10 @@ final class TopicsCommand implements Runnable {
       description = "Comma-separated providers. Default: the installed providers, or aws.")
   private List<String> chosen = List.of();
 
-  @Option(names = "--bridge", description = "Includes bridge-svc, which runs only on Kubernetes.")
+  @Option(
+      names = "--bridge",
+      description =
+          "Also lists the topics and ACLs for bridge-svc, a service that runs only on Kubernetes.")
   private boolean bridge;
 
   @Option(
@@ -62,7 +65,9 @@ final class TopicsCommand implements Runnable {
       names = {"-o", "--output"},
       paramLabel = "table|json|asyncapi",
       defaultValue = "table",
-      description = "Output format. asyncapi prints the AsyncAPI document with your prefix.")
+      description =
+          "Output format. asyncapi prints the AsyncAPI document, with your capi.kafka.prefix in"
+              + " the topic names.")
   private Output output;
 
   @Override

@@ -31,7 +31,8 @@ final class UninstallCommand implements Callable<Integer> {
   @Option(
       names = "--force",
       description =
-          "Purges even if real clusters may exist. Their certificates and credentials are lost.")
+          "With --purge, deletes the data even if real clusters may still exist."
+              + " Their certificates and credentials are lost.")
   private boolean force;
 
   @Override
@@ -54,7 +55,11 @@ final class UninstallCommand implements Callable<Integer> {
       uninstaller.remove(purge);
     }
     capi.terminal().line("The services and their programs are removed.");
-    capi.terminal().line(purge ? "Deleted: " + data : "Kept for a later capi install: " + data);
+    capi.terminal()
+        .line(
+            purge
+                ? "Deleted: " + data
+                : "These directories are kept for a later capi install: " + data);
     return 0;
   }
 
@@ -70,13 +75,14 @@ final class UninstallCommand implements Callable<Integer> {
     } catch (Failure unknown) {
       throw new Failure(
           "Cannot tell whether the installation has real clusters: " + unknown.getMessage(),
-          "Start it with capi install, or add --force. Nothing was changed.");
+          "Start the installation with capi install, or add --force. Nothing was changed.");
     }
     if (!clusters.isEmpty()) {
       throw new Failure(
           "A purge would lose the credentials of these clusters, and leave their cloud resources running: %s."
               .formatted(Text.some(clusters)),
-          "Delete or move them first, or add --force. Nothing was changed.");
+          "Delete the clusters or move them to another management plane first, or add --force to"
+              + " purge anyway. Nothing was changed.");
     }
   }
 }

@@ -48,7 +48,9 @@ final class UpCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "PROVIDER",
       description =
-          "Comma-separated providers to run, or all. If none is selected, aws runs. Previously used providers and those in capi.local.providers always run.")
+          "Comma-separated providers to run, or all."
+              + " Providers that were used before, or that are listed in capi.local.providers, always run too."
+              + " If there are no such providers, the default is aws.")
   private List<String> more = List.of();
 
   private final CountDownLatch allEnded = new CountDownLatch(1);
@@ -72,7 +74,7 @@ final class UpCommand implements Callable<Integer> {
         cloud != null ? cloud : asked.launcher().cloud().map(CloudChoice::valueOf).orElse(null);
     CloudChoice clouds = StoredCloudChoice.of(asked).forStart(wanted, null);
     if (cloud == null && clouds == CloudChoice.real) {
-      capi.terminal().line("This state directory uses real clouds.");
+      capi.terminal().line("Using real clouds, as recorded in the state directory.");
     }
     BringUp bringUp =
         new BringUp(clouds.on(asked).withEndsWithThisJvm(!detach), capi.terminal(), this::ended);

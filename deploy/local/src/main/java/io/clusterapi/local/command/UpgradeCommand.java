@@ -30,13 +30,15 @@ import picocli.CommandLine.ParentCommand;
     mixinStandardHelpOptions = true)
 final class UpgradeCommand {
   private static final String ALLOW_OUTAGE =
-      "With several servers, continues even if no other server is ready to take over.";
+      "In an installation with several servers, proceeds even if no other server is ready to"
+          + " take over, which causes an outage.";
 
   @ParentCommand private Capi capi;
 
   @Command(
       name = "plan",
-      description = "Shows the migrations and the steps. Changes no data.",
+      description =
+          "Shows the database migrations and the steps that an upgrade would run. Changes no data.",
       mixinStandardHelpOptions = true)
   void plan() {
     if (capi.installation().isPresent()) {
@@ -64,7 +66,7 @@ final class UpgradeCommand {
       if (cloud != null && cloud != CloudChoice.of(installation().options())) {
         throw new Failure(
             "--cloud: an upgrade cannot switch between simulated and real clouds.",
-            "To switch, run: sudo capi install --cloud " + cloud);
+            "To switch between simulated and real clouds, run: sudo capi install --cloud " + cloud);
       }
       installationUpgrade().apply(allowOutage);
       return;
@@ -79,17 +81,22 @@ final class UpgradeCommand {
   @Command(
       name = "rollback",
       description =
-          "Rolls back the last upgrade. Installations and external Kafka and PostgreSQL servers keep their data. Any other local stack is stopped, and loses the changes made to objects since the upgrade.",
+          "Rolls back the last upgrade. An installation (capi install) keeps its current data, and"
+              + " so does a local management plane with an external Kafka or PostgreSQL."
+              + " Any other local management plane is stopped and gets its pre-upgrade data back, so"
+              + " later changes to objects are lost.",
       mixinStandardHelpOptions = true)
   void rollback(
       @Option(
               names = "--force",
               description =
-                  "Rolls back even if Clusters or Machines were created or deleted since the upgrade, objects use newer fields, or the database does not start.")
+                  "Rolls back even if Clusters or Machines were created or deleted since the upgrade, if"
+                      + " objects use fields that the earlier release does not support, or if the database does not start.")
           boolean force,
       @Option(
               names = "--restore-data",
-              description = "On an installation, also restores the data from before the upgrade.")
+              description =
+                  "On a server that was set up with capi install, also restores the data from before the upgrade.")
           boolean restoreData,
       @Option(names = "--allow-outage", description = ALLOW_OUTAGE) boolean allowOutage)
       throws IOException {
@@ -102,8 +109,9 @@ final class UpgradeCommand {
     Options options = stack().options();
     if (restoreData && !new ExternalServers(options).isAllEmbedded()) {
       throw new Failure(
-          "--restore-data: there is no copy of an external server's data.",
-          "Roll back without that flag, or restore a backup.");
+          "--restore-data: the upgrade does not copy the data of an external Kafka or PostgreSQL,"
+              + " so there is nothing to restore.",
+          "Roll back without --restore-data, or restore a backup.");
     }
     upgrade(options).rollBack(force);
     StoredCloudChoice.of(options).forget();

@@ -32,15 +32,16 @@ record ClassData(Path java, Path programs) {
       String text = Files.readString(said);
       String version = text.replaceFirst("(?s).*java\\.specification\\.version = (\\d+).*", "$1");
       if (code != 0 || !version.matches("\\d+")) {
-        return Optional.of("its Java does not run on this machine");
+        return Optional.of("the base image's Java does not run on this machine");
       }
       return Integer.parseInt(version) < MOVABLE
           ? Optional.of(
-              "Java %s cannot use an archive after the programs move; newer versions can"
+              ("Java %s cannot use a class-data archive after the programs are moved to another path,"
+                      + " but newer Java versions can")
                   .formatted(version))
           : Optional.empty();
     } catch (IOException e) {
-      return Optional.of("its Java does not run on this machine");
+      return Optional.of("the base image's Java does not run on this machine");
     } finally {
       Files.delete(said);
     }

@@ -56,13 +56,13 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
         if (STAND_INS.contains(name)) {
           if (!bases.equals(List.of(THIS_MACHINE)) || registry != null) {
             throw new Failure(
-                "The test image for %s is built from this machine's files, and cannot be pushed."
+                "The %s image is only for tests: it must be built from this machine's files, and cannot be pushed."
                     .formatted(name),
                 "Use --base " + THIS_MACHINE + ", and omit --push.");
           }
         } else if (!programs().contains(name)) {
           throw new Failure(
-              "--only names \"%s\", which has no image.".formatted(name),
+              "--only contains \"%s\", which is not an image that can be built.".formatted(name),
               "Choose from %s, %s."
                   .formatted(String.join(", ", programs()), String.join(", ", STAND_INS)));
         }
@@ -180,7 +180,7 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
     Optional<String> obstacle = classes.obstacle();
     if (obstacle.isPresent()) {
       said.accept(
-          "The images for %s start slower, without class-data archives: %s."
+          "The images for %s will start more slowly, because they have no class-data archives: %s."
               .formatted(base.architecture(), obstacle.get()));
     } else {
       said.accept(
@@ -189,7 +189,8 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
       Path log = folder.resolve("class-data.log");
       if (!classes.write(log)) {
         throw new Failure(
-            "The programs do not run with the base image's Java.", "See " + log + ".");
+            "The management plane's programs failed to run with the base image's Java runtime.",
+            "See " + log + ".");
       }
     }
     return classes;

@@ -34,9 +34,9 @@ final class MachineBase {
   static BaseImage write(Path folder, Registry jib) throws IOException, InterruptedException {
     if (!System.getProperty("os.name").equals("Linux")) {
       throw new Failure(
-          "The Java of this machine is for %s, and an image needs one for Linux."
+          "This machine's Java runtime is for %s, but an image needs a Java runtime for Linux."
               .formatted(System.getProperty("os.name")),
-          "Build the images with ./capi images and another --base.");
+          "Run ./capi images with --base set to a Linux image that contains Java.");
     }
     Path home = Path.of(System.getProperty("java.home")).toRealPath();
     Predicate<Path> used = file -> !UNUSED.matcher(file.getFileName().toString()).matches();

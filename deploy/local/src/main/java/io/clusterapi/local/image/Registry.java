@@ -32,7 +32,7 @@ record Registry(Path cache) {
       Throwable cause = e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e;
       throw new Failure(
           "An image could not be read or written: %s.".formatted(cause.getMessage()),
-          "Without a registry, set --base to a file written by docker save.");
+          "If you cannot reach a registry, set --base to a file written by docker save.");
     }
   }
 }

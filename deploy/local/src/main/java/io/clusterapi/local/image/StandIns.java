@@ -36,7 +36,11 @@ record StandIns(Path project, Path folder, BaseImage base, Registry jib) {
           server.equals("kafka") ? describeKafka(generated) : describePostgres(generated),
           Containerizer.to(TarImage.at(folder.resolve("capi-" + server + ".tar")).named(name)));
     } catch (InvalidImageReferenceException e) {
-      throw new IOException("The manifest of " + server + " names no valid image", e);
+      throw new IOException(
+          "The image name in the Kubernetes manifest for "
+              + server
+              + " is not a valid image reference",
+          e);
     }
     return name;
   }
@@ -48,7 +52,7 @@ record StandIns(Path project, Path folder, BaseImage base, Registry jib) {
         .matcher(Files.readString(manifest))
         .results()
         .findFirst()
-        .orElseThrow(() -> new IOException(manifest + " names no image"))
+        .orElseThrow(() -> new IOException(manifest + " does not specify an image"))
         .group(1);
   }
 

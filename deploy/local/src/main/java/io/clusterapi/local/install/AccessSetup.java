@@ -19,19 +19,21 @@ public final class AccessSetup implements InstallStep {
     AccessSettings access = plan.options().access();
     if (!access.secure()) {
       preflight.problem(
-          ("%s is not true, but an installation always requires credentials. Remove it,"
-                  + " and create a Kafka user for each program with: capi topic-user create")
+          ("%s is turned off, but an installation always requires credentials."
+                  + " Remove the setting, and create a Kafka user for each of your Kafka clients with: capi"
+                  + " topic-user create")
               .formatted(AccessSettings.SECURE));
     }
     for (String key :
         List.of("capi.monitoring.token-file", CertificateFiles.CERTIFICATE, CertificateFiles.KEY)) {
       if (plan.settings().values().containsKey(key) && plan.setting(key).isEmpty()) {
-        preflight.problem(key + " is empty. Name a file, or remove the line.");
+        preflight.problem(key + " is empty. Specify a file, or remove the line.");
       }
     }
     if (plan.setting("capi.http.host").isPresent()) {
       preflight.warning(
-          "capi.http.host applies to every service. To open only the gateway, replace it with %s."
+          ("capi.http.host sets the listen address of every service."
+                  + " To expose only the gateway, remove that setting and set %s instead.")
               .formatted(AccessSettings.URL));
     }
     if (access.kafkaAddress().isPresent()) {
@@ -40,7 +42,7 @@ public final class AccessSetup implements InstallStep {
             access.kafkaAddress().get().getPort(), "kafka", AccessSettings.KAFKA_ADDRESS);
       } else {
         preflight.problem(
-            "%s applies only to the embedded broker, and you use your own Kafka. Remove it."
+            "%s applies only to the embedded Kafka broker, but you use your own Kafka. Remove the setting."
                 .formatted(AccessSettings.KAFKA_ADDRESS));
       }
     }
@@ -78,7 +80,7 @@ public final class AccessSetup implements InstallStep {
                 .orElse("sudo capi install --url https://HOST"));
     if (access.isBehindProxy()) {
       lines.add(
-          "                Let the proxy forward to port %d, with HTTPS."
+          "                Configure your proxy to forward to port %d over HTTPS."
               .formatted(plan.options().ports().get(Component.GATEWAY)));
     }
     if (new BrokerAccess(plan.options()).isEmbedded()) {

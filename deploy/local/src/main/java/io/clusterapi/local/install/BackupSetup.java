@@ -28,19 +28,23 @@ public final class BackupSetup implements InstallStep {
       BUCKET_NEEDS.stream()
           .filter(key -> plan.setting(key).isEmpty())
           .forEach(
-              key -> preflight.problem("%s also needs %s. Set it.".formatted(ofBucket.get(), key)));
+              key ->
+                  preflight.problem(
+                      "%s also needs %s. Add the missing setting.".formatted(ofBucket.get(), key)));
       if (plan.setting(BUCKET).isPresent() && plan.setting(DIRECTORY).isPresent()) {
         preflight.problem(
-            "%s and %s are both set, but backups have one destination. Remove one."
+            "%s and %s are both set, but backups can have only one destination. Remove one of the settings."
                 .formatted(DIRECTORY, BUCKET));
       }
     } else if (plan.setting(DIRECTORY).isEmpty()) {
-      preflight.warning("Scheduled backups are disabled, since %s is empty.".formatted(DIRECTORY));
+      preflight.warning(
+          "Scheduled backups are disabled, because the setting %s has no value."
+              .formatted(DIRECTORY));
       findKey(plan, "capi.backup.")
           .ifPresent(
               key ->
                   preflight.problem(
-                      "%s is set, but backups are disabled. Remove it, or set %s."
+                      "%s is set, but backups are disabled. Remove that setting, or enable backups by setting %s."
                           .formatted(key, DIRECTORY)));
     }
     plan.setting(PASSPHRASE)
@@ -53,7 +57,7 @@ public final class BackupSetup implements InstallStep {
         .ifPresent(
             file ->
                 preflight.problem(
-                    "%s names %s, whose first line is too short. Use at least %d characters."
+                    "%s is set to %s, whose first line is too short for a passphrase. Use at least %d characters."
                         .formatted(PASSPHRASE, file, ArchiveCipher.SHORTEST_PASSPHRASE)));
   }
 

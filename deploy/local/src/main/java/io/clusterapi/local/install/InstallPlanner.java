@@ -50,12 +50,14 @@ public record InstallPlanner(
       settings = takeover.get().addSettingsTo(settings, preflight);
     } else if (Files.exists(Takeover.marker(layout))) {
       preflight.problem(
-          "The takeover of a local stack was interrupted. Repeat it with --from "
+          "The takeover of a local management plane's data was interrupted. Repeat the command with --from "
               + ShellWord.of(SettingsFile.read(Takeover.marker(layout)).text().strip()));
     } else if (!installation.exists()
         && Files.exists(release.source().resolve("capi.properties"))) {
       preflight.warning(
-          "An installation does not read %s. Use --from, or copy its settings to %s."
+          ("The installation will not use the settings in %s."
+                  + " Add --from to import both the settings and the data of the local management plane, or"
+                  + " copy the settings to %s.")
               .formatted(release.source().resolve("capi.properties"), layout.settings()));
     }
     for (Map.Entry<String, String> override : overrides.entrySet()) {
@@ -126,7 +128,8 @@ public record InstallPlanner(
     }
     if (!wanted.providers().isEmpty()) {
       preflight.warning(
-          "%s keeps %s, which may still have clusters."
+          ("The setting %s still includes %s."
+                  + " Your new list omits these providers, but they are kept because they may still have clusters.")
               .formatted(PROVIDERS, String.join(", ", kept)));
     }
     kept.addAll(wanted.providers());

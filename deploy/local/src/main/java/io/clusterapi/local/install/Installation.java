@@ -87,7 +87,7 @@ public record Installation(InstallLayout layout, Host host) {
       throw exists() && !isRoot()
           ? new Failure(
               "Only root can manage this server's installation.",
-              "Run the command with sudo. For a stack of your own, set CAPI_LOCAL_STATE"
+              "Run the command with sudo. To run your own local management plane, set CAPI_LOCAL_STATE"
                   + " to a directory.")
           : new Failure(layout.appliedSettings() + " is missing.", "Run: sudo capi install");
     }

@@ -27,7 +27,7 @@ public record Installer(Installation installation, List<InstallStep> steps, Cons
   public List<String> describe(InstallPlan plan) {
     InstallLayout layout = plan.layout();
     if (plan.isApplied()) {
-      return List.of("The installation is up to date. No process restarts.");
+      return List.of("The installation is up to date. No process needs a restart.");
     }
     List<String> lines = new ArrayList<>();
     if (!ServiceUser.exists(installation.host())) {
@@ -40,7 +40,7 @@ public record Installer(Installation installation, List<InstallStep> steps, Cons
         plan.takeover()
             .map(
                 each ->
-                    "Copy %s to %s, and disable the original."
+                    "Copy the state directory %s to %s, and disable the original so that capi up can no longer use it."
                         .formatted(each.source().root(), layout.state().root()))
             .orElse("Keep the data in %s.".formatted(layout.state().root())));
     describeChanges(
@@ -54,7 +54,7 @@ public record Installer(Installation installation, List<InstallStep> steps, Cons
             plan.environment().variables())
         .ifPresent(lines::add);
     lines.add(
-        "%s %s, with heaps of up to %d MB: %s."
+        "%s %s, with a Java heap of up to %d MB per service: %s."
             .formatted(
                 installation.exists() ? "Restart" : "Enable and start",
                 Systemd.TARGET,
@@ -110,17 +110,17 @@ public record Installer(Installation installation, List<InstallStep> steps, Cons
   private String withdraw(InstallPlan plan, SettingsFile edited, SettingsFile applied) {
     installation.systemd().remove();
     if (plan.takeover().isPresent() && !plan.takeover().get().cancel()) {
-      return ("The data was taken over, but no systemd unit is installed. Correct %s, and"
-              + " run: sudo capi install")
+      return ("The local management plane's data was imported, but the installation failed and its"
+              + " systemd units were removed. Correct %s, and run: sudo capi install")
           .formatted(edited.path());
     }
     restore(edited);
     restore(applied);
-    return "No systemd unit is installed. Fix the cause, and repeat the command.";
+    return "The installation failed, so its systemd units were removed. Fix the cause, and repeat the command.";
   }
 
   private String revert(InstallPlan previous, SettingsFile edited) {
-    out.accept("The change failed. Returning to the previous settings.");
+    out.accept("The new settings could not be applied. Returning to the previous settings.");
     restore(edited);
     configureProcesses(previous);
     start(previous);

@@ -64,7 +64,9 @@ public final class Preflight {
     String other = ports.putIfAbsent(port, setting);
     if (other != null) {
       if (!other.equals(setting)) {
-        problem("%s and %s both use port %d. Change one.".formatted(other, setting, port));
+        problem(
+            "%s and %s both use port %d. Change one of these settings."
+                .formatted(other, setting, port));
       }
       return;
     }
@@ -99,13 +101,12 @@ public final class Preflight {
     Path configuration = installation.layout().configuration();
     if (!Files.exists(file)) {
       problem(
-          "%s names %s, which does not exist. Create it, or correct the path."
+          "%s refers to %s, which does not exist. Create it, or correct the path."
               .formatted(setting, file));
     } else if (!SystemFiles.resolve(file).startsWith(SystemFiles.resolve(configuration))
         && !permits(file, "-r", PosixFilePermission.OTHERS_READ)) {
       problem(
-          ("%s names %s, which the user capi cannot read. Grant read permission, or use a"
-                  + " copy in %s.")
+          "%s refers to %s, which the user capi cannot read. Grant read permission, or use a copy in %s."
               .formatted(setting, file, configuration));
     }
   }
@@ -124,18 +125,19 @@ public final class Preflight {
             ? directory
             : ServerChecks.existingParent(directory.getParent());
     if (Files.isRegularFile(directory)) {
-      problem("%s names %s, which is a file. Name a directory.".formatted(setting, directory));
+      problem(
+          "%s refers to %s, which is a file. Specify a directory.".formatted(setting, directory));
     } else if (!permits(parent, "-x", PosixFilePermission.OTHERS_EXECUTE)) {
       problem(
-          ("%s names %s, but the user capi cannot enter %s. Grant access, or choose"
-                  + " another directory.")
+          "%s refers to %s, but the user capi cannot enter %s. Grant access, or choose another directory."
               .formatted(setting, directory, parent));
     } else if (shared && Files.isDirectory(directory)) {
       requireWritableAsItIs(setting, directory);
     } else if (!isUnused(directory)
         && !permits(directory, "-w", PosixFilePermission.OTHERS_WRITE)) {
       problem(
-          "%s names %s, where the user capi cannot write. Choose a new directory, or run: %schown -R capi: %s"
+          ("%s refers to %s, where the user capi cannot write."
+                  + " Choose a new directory, or run: %schown -R capi: %s")
               .formatted(
                   setting,
                   directory,
@@ -154,7 +156,7 @@ public final class Preflight {
       return;
     }
     problem(
-        "%s names %s, where the user capi cannot write. %s"
+        "%s refers to %s, where the user capi cannot write. %s"
             .formatted(setting, directory, explainOwner(owner.replaceFirst(":.*", ""))));
   }
 
@@ -165,14 +167,19 @@ public final class Preflight {
       return "Check its mount, and grant capi write access on every server.";
     }
     String mismatch =
-        "It belongs to the user ID %s%s. Keep its owner, which the other servers may need."
-            .formatted(id, own.map(other -> ", and here capi has the ID " + other).orElse(""));
+        ("The directory belongs to the user ID %s%s."
+                + " Do not change its owner, because the other servers may depend on it.")
+            .formatted(
+                id,
+                own.map(other -> ", but on this server the user capi has the ID " + other)
+                    .orElse(""));
     Optional<String> holder = ServiceUser.nameOf(host, id);
     if (holder.isPresent()) {
-      return "%s On this server, %s has that ID. Give capi the same free ID on all servers, or use S3."
+      return ("%s On this server, the directory owner's ID belongs to the user %s."
+              + " Give the user capi one ID that is free on all servers, or store the files in S3 instead.")
           .formatted(mismatch, holder.get());
     }
-    return "%s Give capi that ID: %s"
+    return "%s To give the user capi the same ID as the directory's owner, run: %s"
         .formatted(
             mismatch,
             own.isPresent()
@@ -198,7 +205,7 @@ public final class Preflight {
     hidden.ifPresent(
         parent ->
             problem(
-                "%s names %s, but the services cannot see %s. Move it elsewhere, such as to /etc/capi or /srv."
+                "%s refers to %s, but the services cannot access %s. Use another location, such as /etc/capi or /srv."
                     .formatted(setting, path, parent)));
     return hidden.isEmpty();
   }

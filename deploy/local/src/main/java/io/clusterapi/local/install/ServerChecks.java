@@ -60,7 +60,7 @@ public final class ServerChecks implements InstallStep {
     }
     if (!plan.installation().exists() && !new StackRecords(layout.state()).running().isEmpty()) {
       preflight.problem(
-          "A local stack is running in %s. Stop it first: capi down".formatted(state));
+          "A local management plane is running in %s. Stop it first: capi down".formatted(state));
     }
     if (plan.options().components().contains(Component.POSTGRES)
         && host.run(

@@ -15,13 +15,17 @@ public final class SettingChecks implements InstallStep {
   /** The settings that cannot work on an installation, with the alternative. */
   private static final Map<String, String> UNSUPPORTED =
       Map.of(
-          "capi.local.state", "The data is in /var/lib/capi, where you can mount another disk.",
-          "capi.http.port", "Each process has its own port, such as capi.local.gateway.port.",
+          "capi.local.state",
+              "The data is always in /var/lib/capi. To use another disk, mount it there.",
+          "capi.http.port",
+              "Each process has its own port setting, such as capi.local.gateway.port.",
           "capi.simulator.port", "Use capi.local.simulator.port.",
-          "capi.installation.files", "Backups include the files that the settings name.",
+          "capi.installation.files",
+              "Backups automatically include every file that a setting refers to.",
           "capi.installation.server-address", "Use capi.local.server-address.",
-          "capi.postgres.schema", "Each service has its own schema.",
-          "capi.log.rotated-directory", "The journal rotates the logs.");
+          "capi.postgres.schema", "Each service always uses its own PostgreSQL schema.",
+          "capi.log.rotated-directory",
+              "The services log to the systemd journal, which rotates the logs itself.");
 
   private static final Map<String, String> NEEDS =
       Map.of(
@@ -49,7 +53,8 @@ public final class SettingChecks implements InstallStep {
         .forEach((key, path) -> preflight.requireWritable(key, path, mayBeShared(plan, path)));
     if (plan.options().replicas() > 1) {
       preflight.problem(
-          "capi.local.replicas is %d, but a server runs each service once. Replace it with capi.kafka.partitions=6, and add servers for high availability."
+          ("capi.local.replicas is %d, but a server runs only one process of each service."
+                  + " Remove that setting, set capi.kafka.partitions=6, and add servers for high availability.")
               .formatted(plan.options().replicas()));
     }
     checkEnvironment(plan, preflight);
@@ -66,7 +71,7 @@ public final class SettingChecks implements InstallStep {
       String key, String value, InstallPlan plan, Preflight preflight) {
     if (UNSUPPORTED.containsKey(key)) {
       preflight.problem(
-          "%s does not work on an installation. Remove it. %s"
+          "The setting %s does not work on an installation. Remove it. %s"
               .formatted(key, UNSUPPORTED.get(key)));
     }
     if (NEEDS.containsKey(key) && plan.setting(NEEDS.get(key)).isEmpty()) {
@@ -98,7 +103,7 @@ public final class SettingChecks implements InstallStep {
                     .formatted(file, name, plan.layout().settings()));
           } else if (value.chars().anyMatch(Character::isISOControl)) {
             preflight.problem(
-                "%s in %s has a line break or another control character. Remove it."
+                "The value of %s in %s has a line break or another control character. Remove that character."
                     .formatted(name, file));
           } else if (name.endsWith("_FILE") && !value.isEmpty()) {
             preflight.requireReadable(name, Path.of(value));
@@ -110,7 +115,7 @@ public final class SettingChecks implements InstallStep {
       if (setting
           || (real && SERVICE_VARIABLE.matcher(name).matches() && !variables.containsKey(name))) {
         preflight.warning(
-            "The services do not get %s from your shell. Set it in %s."
+            "The services do not inherit %s from your shell. Set it in %s."
                 .formatted(name, setting ? plan.layout().settings() : file));
       }
     }

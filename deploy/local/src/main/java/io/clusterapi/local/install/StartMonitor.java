@@ -42,7 +42,7 @@ public record StartMonitor(Installation installation, Consumer<String> out) {
           waiting.remove(component);
           out.accept("  %-17s ready after %d s".formatted(component.id(), waited.toSeconds()));
         } else if (systemd.restarts(component) - restartsBefore.get(component) >= FAILED_STARTS) {
-          throw failure(component, "exits at each start");
+          throw failure(component, "exits each time it starts");
         } else if (waited.compareTo(options.startWithin().multipliedBy(PATIENCE)) > 0) {
           throw failure(component, "is not ready after %d s".formatted(waited.toSeconds()));
         }

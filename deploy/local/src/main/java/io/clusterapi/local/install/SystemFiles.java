@@ -99,6 +99,6 @@ public record SystemFiles(Host host) {
   public static Failure failure(String verb, Path path, IOException cause) {
     return new Failure(
         "Cannot %s %s: %s.".formatted(verb, path, PlainWords.of(cause)),
-        "Fix that, and repeat the command.");
+        "Fix the cause, and repeat the command.");
   }
 }

@@ -51,9 +51,9 @@ public record Takeover(Installation installation, StateFolder source, SettingsFi
                 given.resolve(settings.values().getOrDefault("capi.local.state", ".local")));
     if (!isState(state)) {
       throw new Failure(
-          "--from: %s is not the state directory of a local stack: secrets/secrets.key is missing."
+          "--from: %s is not the state directory of a local management plane: secrets/secrets.key is missing."
               .formatted(given),
-          "Name the state directory, such as .local, or the directory with its capi.properties.");
+          "Specify the state directory, such as .local, or the directory that contains capi.properties.");
     }
     return new Takeover(installation, new StateFolder(state), settings);
   }
@@ -84,7 +84,8 @@ public record Takeover(Installation installation, StateFolder source, SettingsFi
   SettingsFile addSettingsTo(SettingsFile file, Preflight preflight) {
     if (!Files.exists(settings.path())) {
       preflight.warning(
-          "%s does not exist, so no settings are taken over.".formatted(settings.path()));
+          "%s does not exist, so no settings are imported from the local management plane."
+              .formatted(settings.path()));
     }
     SettingsFile merged = file;
     for (Map.Entry<String, String> entry :
@@ -135,8 +136,9 @@ public record Takeover(Installation installation, StateFolder source, SettingsFi
               .formatted(target()));
     } else if (!isInterrupted() && isDisabled()) {
       preflight.problem(
-          ("--from: %s was taken over before. To use that outdated state, delete the file"
-                  + " named data in it, and rename %s to data.")
+          ("--from: an earlier capi install already took over %s."
+                  + " To use its outdated data anyway, delete the file named data in that directory, and"
+                  + " rename %s to data.")
               .formatted(source.root(), DISABLED));
     }
     preflight.attempt(this::requireStopped);
@@ -152,8 +154,8 @@ public record Takeover(Installation installation, StateFolder source, SettingsFi
   private void requireStopped() {
     if (!new StackRecords(source).running().isEmpty()) {
       throw new Failure(
-          "--from: the stack in %s is still running.".formatted(source.root()),
-          "Stop it there first: ./capi down");
+          "--from: the local management plane in %s is still running.".formatted(source.root()),
+          "Stop that management plane first, from its own directory: ./capi down");
     }
   }
 

@@ -43,10 +43,11 @@ record JoinFile(
           new ByteArrayInputStream(JSON.writeValueAsBytes(this)), NAME, SealKeys.parse(key), out);
       return key;
     } catch (FileAlreadyExistsException e) {
-      throw new Failure(file + " already exists.", "Delete it, or name another file.");
+      throw new Failure(
+          file + " already exists.", "Delete the existing file, or specify another file name.");
     } catch (IOException e) {
       throw new Failure(
-          "Cannot write %s: %s.".formatted(file, PlainWords.of(e)), "Name another file.");
+          "Cannot write %s: %s.".formatted(file, PlainWords.of(e)), "Specify another file.");
     }
   }
 
@@ -65,16 +66,16 @@ record JoinFile(
     }
     if (!content.version.equals(Clusterctl.version())) {
       throw new Failure(
-          "%s is from version %s, and this package is %s."
+          "The join file %s was created by version %s, but this package is version %s. The versions must match."
               .formatted(file, content.version, Clusterctl.version()),
-          "Install the package that the other servers run, or create a new file.");
+          "Install the package that the other servers run, or create a new join file.");
     }
     if (!SharedKeys.FILES.containsAll(content.keys.keySet())
         || content.configuration.keySet().stream()
             .map(Path::of)
             .anyMatch(path -> path.isAbsolute() || path.normalize().startsWith(".."))) {
       throw new Failure(
-          file + " names a file outside the installation.",
+          "The join file " + file + " refers to a file outside the installation.",
           "Create a new file with capi server invite.");
     }
     return content;

@@ -37,8 +37,10 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
         .forEach(
             key ->
                 preflight.problem(
-                    key
-                        + " does not work on an installation, which issues these certificates itself. Remove it."));
+                    "The setting "
+                        + key
+                        + " does not work on an installation, because capi install issues these certificates."
+                        + " Remove the setting."));
     plan.setting(ADDRESS)
         .ifPresent(
             address -> {
@@ -83,13 +85,13 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
     }
     if (plan.options().components().contains(Component.SIMULATOR)) {
       preflight.problem(
-          ADDRESS + " needs --cloud real, because each server would simulate its own clouds.");
+          ADDRESS + " needs --cloud real, because several servers cannot share simulated clouds.");
     }
     for (String key :
         List.of(
             "capi.http.host", "capi.http.advertised-host", "capi.feature-level.raise-at-start")) {
       if (plan.settings().values().containsKey(key)) {
-        preflight.problem("%s conflicts with %s. Remove it.".formatted(key, ADDRESS));
+        preflight.problem("%1$s conflicts with %2$s. Remove %1$s.".formatted(key, ADDRESS));
       }
     }
     for (String key : List.of("capi.backup.directory", "capi.snapshots.folder")) {
@@ -97,7 +99,9 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
           .ifPresent(
               directory ->
                   preflight.warning(
-                      "Only the current leader writes to %s (%s). Mount one network file system there on all servers, or use S3."
+                      ("The files in %s (%s) would be spread across servers, because each is written by"
+                              + " whichever server is the leader at the time."
+                              + " Mount the same network file system at that path on all servers, or use S3.")
                           .formatted(directory, key)));
     }
   }
@@ -131,7 +135,8 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
     String names = Text.some(others.stream().map(Member::address).toList());
     if (self.address().isEmpty() || self.differences(others.get(0)).contains(SharedKeys.IDENTITY)) {
       preflight.problem(
-          "The servers %s use this database, and this server lacks %s. Add it with capi server join, or remove them with capi server remove."
+          ("The servers %s already use this database, but this server does not have %s."
+                  + " Add this server with capi server join, or remove those servers with capi server remove.")
               .formatted(names, self.address().isEmpty() ? ADDRESS : "their CA"));
       return;
     }
@@ -140,11 +145,12 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
       List<String> differences = self.differences(other);
       if (!differences.isEmpty() && joins) {
         preflight.problem(
-            "The join file differs from %s in %s. Check the servers with capi server list, and create a new file."
+            ("The join file and server %s have different values for %s."
+                    + " Check the servers with capi server list, and create a new join file.")
                 .formatted(other.address(), String.join(", ", differences)));
       } else if (!differences.isEmpty()) {
         preflight.warning(
-            "%s differs from this server in %s. Apply the change there too."
+            "Server %s and this server have different values for %s. Use the same values on both servers."
                 .formatted(other.address(), String.join(", ", differences)));
       }
       // With all servers lost, a join is how the installation recovers.
@@ -171,7 +177,7 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
     long limit = Long.parseLong(database.query("show max_connections").get(0));
     if (needed > limit) {
       preflight.warning(
-          "PostgreSQL has max_connections=%d, and the services may need %d. Raise it."
+          "PostgreSQL has max_connections=%d, but the services may need %d connections. Raise max_connections."
               .formatted(limit, needed));
     }
   }
@@ -198,7 +204,7 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
       throw new Failure(
           "Cannot issue the certificate in %s: %s."
               .formatted(certificates.directory(), PlainWords.of(e)),
-          "Restore its files, and repeat the command.");
+          "Restore the files in the certificate directory, and repeat the command.");
     }
   }
 

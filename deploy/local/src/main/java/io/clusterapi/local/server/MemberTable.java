@@ -23,7 +23,8 @@ public record MemberTable(ExternalDatabase database) {
         } catch (JsonProcessingException e) {
           throw new Failure(
               "The table capi_installation.server has a damaged row.",
-              "Delete its rows, and run on each server: sudo capi status");
+              "Delete all rows of capi_installation.server, and then recreate them by running on each"
+                  + " server: sudo capi status");
         }
       }
     }
@@ -72,7 +73,7 @@ public record MemberTable(ExternalDatabase database) {
     if (!database.holds("pg_try_advisory_lock(hashtextextended('capi server upgrade', 0))")) {
       throw new Failure(
           "Another server is being upgraded or rolled back.",
-          "Wait until it has finished, and repeat the command.");
+          "Wait until the other server's upgrade or rollback has finished, and repeat the command.");
     }
   }
 

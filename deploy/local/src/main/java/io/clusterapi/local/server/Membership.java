@@ -53,7 +53,7 @@ public record Membership(Installation installation, Consumer<String> out) {
     return new Failure(
         "The server %s was removed from its installation, so its services do not run."
             .formatted(address),
-        "Add it again with capi server join, or erase it: sudo capi uninstall --purge --force");
+        "Add this server again with capi server join, or erase its data: sudo capi uninstall --purge --force");
   }
 
   /** Prints all servers. Returns whether they are ready, and agree with this one. */
@@ -79,7 +79,9 @@ public record Membership(Installation installation, Consumer<String> out) {
       if (!differences.isEmpty()) {
         good = false;
         out.accept(
-            "warning: %s differs from this server in %s. Apply the change on all servers, and run on each: sudo capi status"
+            ("warning: Server %s and this server have different values for %s."
+                    + " Use the same values on all servers, and then record the new values by running on each"
+                    + " server: sudo capi status")
                 .formatted(member.address(), String.join(", ", differences)));
       }
     }
@@ -106,19 +108,20 @@ public record Membership(Installation installation, Consumer<String> out) {
       if (new MemberProbe(installation.layout().state()).isRunning(member)) {
         throw new Failure(
             "The server %s is still running.".formatted(address),
-            "First run on that server: sudo capi uninstall");
+            "First run on the server that you want to remove: sudo capi uninstall");
       }
       table.remove(address);
     }
     out.accept(
-        "Removed %s. This revokes no key: if its disk is not erased, replace the installation's keys."
+        ("Removed %s. The keys on that server remain valid."
+                + " If its disk was not erased, replace the installation's keys.")
             .formatted(address));
   }
 
   void requireEnabled() {
     if (!isEnabled()) {
       throw new Failure(
-          "This installation is a single server, since %s is not set."
+          "This installation is not set up for several servers, because %s is not set."
               .formatted(ServiceNetwork.ADDRESS),
           "Follow docs/guide/high-availability.md.");
     }

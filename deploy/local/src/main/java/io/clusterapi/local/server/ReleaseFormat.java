@@ -36,7 +36,7 @@ public final class ReleaseFormat implements InstallStep {
     } catch (IOException e) {
       throw new Failure(
           "Cannot read %s: %s.".formatted(release.resolve(FILE), PlainWords.of(e)),
-          "Write it again: sudo %s install".formatted(release.resolve("capi")));
+          "Recreate the file: sudo %s install".formatted(release.resolve("capi")));
     }
   }
 }

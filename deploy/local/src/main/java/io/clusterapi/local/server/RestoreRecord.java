@@ -28,7 +28,7 @@ public record RestoreRecord(Installation installation) {
       return Optional.of(
           new Failure(
               "This server is used for a recovery drill, and manages no cluster.",
-              "Erase it when you are done: " + ERASE));
+              "When the drill is over, erase this server's data: " + ERASE));
     }
     return read(open(), FILE)
         .map(

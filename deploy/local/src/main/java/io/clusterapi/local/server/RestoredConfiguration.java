@@ -106,7 +106,9 @@ record RestoredConfiguration(InstallLayout layout, InstallationFiles backup, Con
     }
     Path copy = layout.configuration().resolve("restored").resolve(file.getRoot().relativize(file));
     files.create(copy, content);
-    out.accept("This server has no %s, so %s names its copy %s.".formatted(file, key, copy));
+    out.accept(
+        "The file %s does not exist on this server, so %s now refers to a copy from the backup, %s."
+            .formatted(file, key, copy));
     return copy.toString();
   }
 

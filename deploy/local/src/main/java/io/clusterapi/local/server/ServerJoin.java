@@ -67,7 +67,7 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
             different -> {
               throw new Failure(
                   "This server's keys differ from those in the join file: %s.".formatted(different),
-                  "If its data is no longer needed, delete it: sudo capi uninstall --purge");
+                  "If this server's data is no longer needed, delete it: sudo capi uninstall --purge");
             });
     Map<Path, String> texts = new TreeMap<>();
     content
@@ -97,7 +97,7 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
     if (Files.exists(path) && !equal) {
       throw new Failure(
           path + " exists, and differs from the copy in the join file.",
-          "Move it away. Nothing was changed.");
+          "Move the existing file elsewhere. Nothing was changed.");
     }
   }
 }

@@ -64,8 +64,8 @@ public record ServerRestore(
     Map<String, String> overrides = complete(flags, backup, configuration.settings());
     if (!configuration.keys().containsKey(SharedKeys.IDENTITY)) {
       out.accept(
-          "warning: The backup has no settings and no keys of a server. Earlier kubeconfigs and"
-              + " tokens of the management API will not work.");
+          "warning: The backup does not contain a server's settings or keys."
+              + " Kubeconfigs and tokens for the management API that were issued before this restore will not work.");
     }
     UnpackedFiles files = new UnpackedFiles(installation);
     try {
@@ -104,9 +104,9 @@ public record ServerRestore(
   private static void requireRelease(BackupSummary backup) {
     if (backup.isNewerThan(Clusterctl.version())) {
       throw new Failure(
-          "%s is from version %s, and this package is %s."
+          "The backup %s was taken with version %s, which is newer than this package (version %s)."
               .formatted(backup.file(), backup.version(), Clusterctl.version()),
-          "Install a package of that version, or a newer one." + UNCHANGED);
+          "Install a package of the backup's version or newer." + UNCHANGED);
     }
   }
 
@@ -115,14 +115,15 @@ public record ServerRestore(
         .findUnfinished()
         .ifPresent(
             other -> {
-              throw new Failure("This server is restoring another backup.", other.next());
+              throw new Failure(
+                  "This server has an unfinished restore of a different backup.", other.next());
             });
     InstallLayout layout = installation.layout();
     if (installation.exists()
         || Files.exists(layout.state().data(Component.POSTGRES))
         || new SharedKeys(layout.state().root()).findDifferent(keys).isPresent()) {
       throw new Failure(
-          "This server already has an installation, or the data or keys of one.",
+          "This server already has an installation, or data or keys from an earlier installation.",
           ("Restore on a new server. To reuse this one, run sudo capi uninstall, and move the"
                       + " contents of %s and %s elsewhere.")
                   .formatted(layout.state().root(), layout.configuration())
@@ -139,7 +140,7 @@ public record ServerRestore(
     Optional<String> former = find(saved.values(), InstallPlanner.CLOUD);
     if (chosen.isEmpty() && former.isEmpty()) {
       throw new Failure(
-          "%s has no settings, so it does not say whether its clusters are real or simulated."
+          "%s contains no settings, so it does not record whether its clusters are real or simulated."
               .formatted(backup.file()),
           "Add --cloud real or --cloud sim, and put your settings and credentials into %s."
                   .formatted(installation.layout().configuration())
@@ -185,8 +186,9 @@ public record ServerRestore(
       try (ExternalDatabase database = new ExternalDatabase(plan.options())) {
         if (database.holds("to_regclass('controlplane_svc.resource') is not null")) {
           preflight.problem(
-              ("The database of %s is not empty. Name an empty database and an empty Kafka with"
-                      + " --set, or in %s. To continue on this database, use capi server join.")
+              ("The database at %s is not empty."
+                      + " A restore needs an empty database and an empty Kafka cluster: specify their addresses"
+                      + " with --set, or in %s. To keep using this database instead, use capi server join.")
                   .formatted(ExternalServers.POSTGRES_URL, plan.layout().settings()));
         }
       }

@@ -34,7 +34,8 @@ public final class StorageChecks implements InstallStep {
             .toList();
     if (!references.isEmpty()) {
       preflight.problem(
-          "capi's commands cannot resolve the variables in %s. Write the value itself, or use a password file."
+          ("The capi command cannot resolve the variable references in %s."
+                  + " Use a literal value, or a password file.")
               .formatted(String.join(", ", references)));
       return;
     }
@@ -59,9 +60,11 @@ public final class StorageChecks implements InstallStep {
             : emptyDatabase.get() && hasClusterRecords(embedded);
     if (records && emptyDatabase.get()) {
       preflight.problem(
-          "The database is empty, but %s has the records of another database. Correct capi.postgres.url, or start with an empty Kafka. %s"
+          ("The database is empty, but %s contains records that belong to another database."
+                  + " Correct capi.postgres.url, or start with an empty Kafka. %s")
               .formatted(
-                  servers.hasKafka() ? "the Kafka of " + ExternalServers.BROKERS : embedded, MOVE));
+                  servers.hasKafka() ? "the Kafka cluster at " + ExternalServers.BROKERS : embedded,
+                  MOVE));
     }
   }
 
@@ -81,7 +84,8 @@ public final class StorageChecks implements InstallStep {
         && plan.installation().exists()
         && new ExternalServers(plan.installation().options()).hasPostgres()) {
       preflight.problem(
-          "Without capi.postgres.url, the installation would start on an empty database. Set it again, or run capi uninstall first.");
+          "Without capi.postgres.url, the installation would start on an empty database."
+              + " Restore that setting, or run capi uninstall first.");
     }
     return empty;
   }
@@ -98,7 +102,7 @@ public final class StorageChecks implements InstallStep {
       if (database.holds(
           "to_regnamespace('controlplane_svc') is null and not has_database_privilege(current_database(), 'create')")) {
         preflight.problem(
-            "The user of capi.postgres.username cannot create schemas. Run: "
+            "The PostgreSQL user in capi.postgres.username cannot create schemas. Run: "
                 + database
                     .query(
                         "select format('GRANT CREATE ON DATABASE %I TO %I', current_database(), current_user)")
@@ -107,7 +111,7 @@ public final class StorageChecks implements InstallStep {
       boolean empty = database.holds("to_regclass('controlplane_svc.resource') is null");
       if (empty && Files.exists(state.data(Component.POSTGRES))) {
         preflight.problem(
-            "The database of capi.postgres.url is empty, and this server's data is in %s. %s"
+            "The database at capi.postgres.url is empty, but this server has existing data in %s. %s"
                 .formatted(state.data(Component.POSTGRES), MOVE));
       }
       if (!empty
@@ -115,7 +119,8 @@ public final class StorageChecks implements InstallStep {
           && plan.setting("capi.secrets.key-file").isEmpty()
           && Files.notExists(SharedKeys.staging(plan.layout()))) {
         preflight.problem(
-            "The database of capi.postgres.url belongs to a management plane whose keys this server lacks. Use capi server join, or an empty database.");
+            "The database at capi.postgres.url belongs to another management plane, and this server"
+                + " does not have its keys. Use capi server join, or an empty database.");
       }
       return empty;
     }

@@ -104,12 +104,13 @@ public record SettingsFile(Path path, String text) {
                 // A certificate has its line breaks as \n.
                 if (plain.contains("\\") && !value.contains("-----BEGIN")) {
                   slips.add(
-                      "A single backslash in %s does not reach the services. Write it as two backslashes."
+                      "A single backslash in the value of %s is read as an escape character. Write it as two backslashes."
                           .formatted(key));
                 }
                 if (!value.isBlank() && TRAILING_SPACE.matcher(plain).find() && !isTrimmed(key)) {
                   slips.add(
-                      "The value of %s ends with a space or a tab, which is part of the value. Remove it."
+                      ("The value of %s ends with a space or a tab, which is read as part of the value."
+                              + " Remove the trailing whitespace.")
                           .formatted(key));
                 }
               });

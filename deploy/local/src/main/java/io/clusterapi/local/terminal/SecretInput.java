@@ -18,7 +18,7 @@ public final class SecretInput {
       if (Files.notExists(file)) {
         throw new Failure(
             "The file given in %s does not exist.".formatted(option),
-            "Name a file that holds the %s.".formatted(name));
+            "Specify a file that contains the %s.".formatted(name));
       }
       return SettingsFile.read(file).text();
     }

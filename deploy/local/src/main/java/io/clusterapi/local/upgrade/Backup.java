@@ -46,7 +46,8 @@ record Backup(StateFolder state) {
     } catch (IOException e) {
       throw new Failure(
           "Cannot read %s: %s.".formatted(file, PlainWords.of(e)),
-          "To continue without that copy of the data, move its directory elsewhere.");
+          "To continue without the pre-upgrade copy of the data, move the directory that contains"
+              + " the unreadable file elsewhere.");
     }
   }
 

@@ -33,7 +33,7 @@ public record DataCopy(Installation installation) {
     if (!installation.host().user().equals(InstallLayout.USER)
         || !new StackRecords(state).running().isEmpty()) {
       throw new Failure(
-          "Only an upgrade runs this command, as the user capi on a stopped installation.",
+          "This command is internal. An upgrade runs it as the user capi while the installation is stopped.",
           "See: capi help upgrade");
     }
     return new Backup(state);

@@ -64,7 +64,7 @@ public record InstallationRollback(
     if (!Files.isDirectory(directory)) {
       throw new Failure(
           directory + " is missing, so the earlier release cannot start.",
-          "Restore that directory. Nothing was changed.");
+          "Restore the earlier release's directory. Nothing was changed.");
     }
     Release previous = Release.of(directory, layout);
     boolean switched = !installation.currentRelease().equals(Optional.of(previous));
@@ -116,8 +116,9 @@ public record InstallationRollback(
           copy.orElseThrow(
                   () ->
                       new Failure(
-                          "--restore-data: there is no copy. An upgrade copies the data only if both PostgreSQL and Kafka are embedded.",
-                          "Roll back without that flag, or restore a backup."))
+                          "--restore-data: there is no copy of the data from before the upgrade."
+                              + " An upgrade copies the data only if both PostgreSQL and Kafka are embedded.",
+                          "Roll back without --restore-data, or restore a backup."))
               .data();
       if (!force) {
         stopIfMachinesMatch(before);
@@ -130,7 +131,8 @@ public record InstallationRollback(
           "Release %s cannot read the upgraded data.".formatted(previous.name()),
           copy.isPresent()
               ? "Add --restore-data, which loses the changes since the upgrade."
-              : "Stop all servers, restore PostgreSQL and Kafka from your backups, and add --force.");
+              : "Stop all servers, restore PostgreSQL and Kafka from your backups, and repeat the"
+                  + " rollback with --force.");
     }
     new LevelRollback(options, out)
         .lower(() -> StoredData.read(installation), format.featureLevel(), force);

@@ -93,13 +93,13 @@ public record InstallationUpgrade(
     }
     if (previous().endsWith(release.name())) {
       throw new Failure(
-          "An upgrade has not finished, and this package is the release before it.",
-          "Continue with the new package's capi, or run: sudo capi upgrade rollback");
+          "An upgrade has not finished, and this capi command belongs to the release from before that upgrade.",
+          "Continue the upgrade with the capi command of the new package, or run: sudo capi upgrade rollback");
     }
     if (findSwitched().isEmpty() && installation.findUnappliedChange().isPresent()) {
       throw new Failure(
           layout().configuration() + " has changes that are not applied.",
-          "Undo them, or apply them first: sudo %s install"
+          "Undo the configuration changes, or apply them before you upgrade: sudo %s install"
               .formatted(layout().current().resolve("capi")));
     }
     InstallPlan plan =
@@ -109,7 +109,7 @@ public record InstallationUpgrade(
     if (format.featureLevel() < before.featureLevel()
         || !format.migrations().containsAll(before.migrations())) {
       throw new Failure(
-          "This package, %s, is older than release %s."
+          "Cannot upgrade to this package, %s, because it is older than release %s."
               .formatted(release.name(), previous().getFileName()),
           "To undo an upgrade: sudo capi upgrade rollback");
     }
@@ -180,17 +180,23 @@ public record InstallationUpgrade(
             member ->
                 out.accept("%s runs release %s.".formatted(member.address(), member.release())));
     if (others.stream().anyMatch(member -> member.featureLevel() < level)) {
-      out.accept("The feature level rises when the last server is upgraded.");
+      out.accept(
+          "The feature level, which enables the new release's features, is raised when the last"
+              + " server is upgraded.");
       return;
     }
     try {
       new PlaneLevel(ApiClient.of(layout().state().adminKubeconfig())).set(level, false);
     } catch (Failure e) {
       throw new Failure(
-          "This server is upgraded, but the feature level was not raised: " + e.getMessage(),
+          "This server is upgraded, but the feature level was not raised, so the new release's"
+              + " features are not enabled yet: "
+              + e.getMessage(),
           "Fix the cause, and repeat: sudo capi upgrade apply");
     }
-    out.accept("The feature level is %d.".formatted(level));
+    out.accept(
+        "The feature level is %d. It determines which kinds, fields and commands are enabled."
+            .formatted(level));
   }
 
   private void deleteOlderReleases(UpgradeRecord record) {
@@ -224,7 +230,7 @@ public record InstallationUpgrade(
   }
 
   private String alreadyInstalled() {
-    return "This server already runs release %s. To upgrade, use the capi of a newer package."
+    return "This server already runs release %s. To upgrade, run the capi command from a newer package."
         .formatted(release.name());
   }
 

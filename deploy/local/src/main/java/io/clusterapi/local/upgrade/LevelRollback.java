@@ -19,14 +19,17 @@ record LevelRollback(Options options, Consumer<String> out) {
     try {
       if (stored.get().featureLevel() > level) {
         new PlaneLevel(ApiClient.of(options.state().adminKubeconfig())).set(level, force);
-        out.accept("The feature level is %d.".formatted(level));
+        out.accept(
+            "The feature level is %d. It determines which kinds, fields and commands are enabled."
+                .formatted(level));
       }
     } catch (Failure e) {
       String message = "Cannot lower the feature level to %d: %s".formatted(level, e.getMessage());
       if (!force) {
         throw new Failure(
             message,
-            "Fix the cause. Or add --force, and the earlier release ignores newer kinds and fields.");
+            "Fix the cause, or add --force to roll back anyway."
+                + " The earlier release then ignores newer kinds and fields.");
       }
       out.accept("warning: " + message);
     }

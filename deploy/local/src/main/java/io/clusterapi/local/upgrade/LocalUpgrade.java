@@ -25,16 +25,18 @@ import java.util.stream.Stream;
 public record LocalUpgrade(
     Options options, String version, DataFormat format, Consumer<String> out) {
   private static final String STOP =
-      "1. Stop the stack, so that no old service reads events in a newer format";
+      "1. Stop the management plane, so that no old service reads events in a newer format";
   private static final String COPY =
       "2. Copy the data of Kafka and PostgreSQL to " + Backup.NAME + "/";
   private static final String START = "3. Start the new services, which migrate their tables";
   private static final String RESTORED =
       "The pre-upgrade data is restored. Start the earlier version: ./capi up";
   private static final String CLOUD_FLAG =
-      "With real clouds, add --cloud real: versions before 0.7 do not remember it.";
+      "If you use real clouds, add --cloud real to ./capi up, because versions before 0.7 do"
+          + " not remember this choice.";
   private static final String NO_COPY =
-      "2. Copy no data, since a server is external. A rollback keeps the data";
+      "2. Skip the data copy, because Kafka or PostgreSQL is external."
+          + " A rollback will not restore the earlier data";
 
   /** Prints the changes that {@link #apply} would make. */
   public void plan() {
@@ -74,7 +76,8 @@ public record LocalUpgrade(
           "Fix the cause and continue: ./capi upgrade apply\nOr roll back: ./capi upgrade"
               + " rollback");
     }
-    out.accept("The stack runs v" + version + ". To roll back: ./capi upgrade rollback");
+    out.accept(
+        "The local management plane runs v" + version + ". To roll back: ./capi upgrade rollback");
   }
 
   /**
@@ -90,7 +93,7 @@ public record LocalUpgrade(
                 () ->
                     Text.failure(
                         "There is no copy of the data from before an upgrade.",
-                        "Only ./capi upgrade apply creates one."));
+                        "Only ./capi upgrade apply creates the copy that a rollback needs."));
     StoredData before = contents.data();
     if (contents.withoutData() || !copiesData()) {
       rollBackKeepingData(before, force);
@@ -104,7 +107,8 @@ public record LocalUpgrade(
       refuseToForget(before);
     }
     stopped(backup()::restore);
-    out.accept("The stack is stopped. The newer data is in " + Backup.REPLACED + "/.");
+    out.accept(
+        "The local management plane is stopped. The newer data is in " + Backup.REPLACED + "/.");
     out.accept(RESTORED);
     out.accept(CLOUD_FLAG);
   }
@@ -112,13 +116,15 @@ public record LocalUpgrade(
   private void rollBackKeepingData(StoredData before, boolean force) throws IOException {
     if (!before.wasWrittenByPeerOf(format)) {
       throw Text.failure(
-          "The earlier version cannot read the upgraded data, and there is no copy of an external server.",
+          "The earlier version cannot read the upgraded data, and the upgrade made no copy because"
+              + " Kafka or PostgreSQL is external.",
           "Run ./capi down, and restore PostgreSQL and Kafka from your own backups.");
     }
     new LevelRollback(options, out)
         .lower(() -> StoredData.read(options), before.featureLevel(), force);
     stopped(backup()::discard);
-    out.accept("The stack is stopped, and keeps its data. Start the earlier version: ./capi up");
+    out.accept(
+        "The local management plane is stopped, and its data is kept. Start the earlier version: ./capi up");
     out.accept(CLOUD_FLAG);
   }
 
@@ -128,7 +134,8 @@ public record LocalUpgrade(
 
   private void describe() {
     if (backup().isHalfRestored()) {
-      throw Text.failure("A rollback was interrupted.", "Finish it first: ./capi upgrade rollback");
+      throw Text.failure(
+          "A rollback was interrupted.", "Finish the rollback first: ./capi upgrade rollback");
     }
     if (!new ExternalServers(options).hasPostgres()) {
       EmbeddedPostgres.requireSameMajor(options.state().data(Component.POSTGRES));
@@ -141,8 +148,8 @@ public record LocalUpgrade(
     StoredData data = StoredData.read(options);
     if (data.migrations().isEmpty() && new ExternalServers(options).hasPostgres()) {
       throw Text.failure(
-          "The database of capi.postgres.url has no data to upgrade.",
-          "Use the settings of the earlier version.");
+          "The database at capi.postgres.url has no data to upgrade.",
+          "Set capi.postgres.url to the database that the earlier version used.");
     }
     new ConnectionChecks(
             options,

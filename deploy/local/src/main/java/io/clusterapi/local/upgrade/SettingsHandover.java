@@ -32,7 +32,7 @@ public record SettingsHandover(Path project, StateFolder state) {
               return missing.isEmpty()
                   ? Optional.empty()
                   : Optional.of(
-                      "warning: %s lacks these settings of %s: %s. Copy those that you still need."
+                      "warning: %s is missing these settings from %s: %s. Copy those that you still need."
                           .formatted(own().path(), earlier.path(), String.join(", ", missing)));
             });
   }
@@ -45,8 +45,9 @@ public record SettingsHandover(Path project, StateFolder state) {
         .orElseGet(
             () ->
                 Files.exists(own().path())
-                    ? "The settings are those of %s.".formatted(own().path())
-                    : "There is no %s. If the earlier version had that file, copy it first."
+                    ? "The upgrade uses the settings in %s.".formatted(own().path())
+                    : ("The settings file %s does not exist."
+                            + " If the earlier version had such a file, copy it to that path before you upgrade.")
                         .formatted(own().path()));
   }
 
@@ -57,9 +58,9 @@ public record SettingsHandover(Path project, StateFolder state) {
             earlier -> {
               if (!Files.isWritable(project)) {
                 throw new Failure(
-                    "Cannot copy %s, because you cannot write to %s."
+                    "Cannot copy the settings file %s into %s, because you cannot write to that directory."
                         .formatted(earlier.path(), project),
-                    "Have its owner copy the file. Nothing was changed.");
+                    "Ask the directory's owner to copy the settings file. Nothing was changed.");
               }
               StateFolder.writePrivately(own().path(), earlier.text());
             });

@@ -97,9 +97,9 @@ record StoredData(
         (service, applied) -> {
           if (!format.migrations().containsAll(applied)) {
             throw Text.failure(
-                "The tables of %s are at migration %s, which v%s does not support."
+                "The tables of %s were already upgraded by database migration %s, which v%s does not support."
                     .formatted(service, last(applied), version),
-                "Use the newer version, or roll back with ./capi upgrade rollback.");
+                "Use the newer version that migrated these tables, or roll back with ./capi upgrade rollback.");
           }
         });
     out.accept(
@@ -132,11 +132,12 @@ record StoredData(
     List<String> changed = differences(before);
     if (!changed.isEmpty()) {
       throw Text.failure(
-          "The old data no longer matches the clouds. Created or deleted since the upgrade: "
+          "The data from before the upgrade no longer matches the clouds."
+              + " These objects were created or deleted since the upgrade: "
               + Text.some(changed)
               + ".",
-          "Stay with this version. Or add --force, and manually delete the cloud"
-              + " resources created since the upgrade.");
+          "Keep the current version, or add --force to roll back anyway and then manually delete"
+              + " the cloud resources created since the upgrade.");
     }
   }
 }

@@ -37,7 +37,7 @@ public record UpgradeRecord(String previous, boolean hasCopy, Phase phase) {
     } catch (IOException e) {
       throw new Failure(
           "Cannot read %s: %s.".formatted(file(layout), PlainWords.of(e)),
-          "Delete it to continue. You then cannot roll back the last upgrade.");
+          "Delete the unreadable file to continue. You then cannot roll back the last upgrade.");
     }
   }
 

@@ -53,8 +53,9 @@ final class UpgradeTurn implements AutoCloseable {
             .toList();
     if (problems.size() == others.size()) {
       throw new Failure(
-          "No other server is ready to take over: %s.".formatted(Text.some(problems)),
-          "Start one, or add --allow-outage. Nothing was changed.");
+          "No other server is ready to take over while this server is stopped: %s."
+              .formatted(Text.some(problems)),
+          "Start another server, or add --allow-outage. Nothing was changed.");
     }
   }
 
@@ -70,9 +71,9 @@ final class UpgradeTurn implements AutoCloseable {
             .toList();
     if (!running.isEmpty()) {
       throw new Failure(
-          "Version %s cannot run alongside the release on %s."
+          "Version %s cannot run at the same time as the release that is still running on %s."
               .formatted(version, Text.some(running)),
-          "First run on those servers: sudo systemctl stop capi.target");
+          "First run on each server that has the other release: sudo systemctl stop capi.target");
     }
   }
 

@@ -28,7 +28,7 @@ class KubeconfigExpiryTest {
 
     assertThat(advice("client-certificate-data: " + data))
         .containsExactly(
-            "It expires on 2027-03-01. In the half year before that, fetch the renewed kubeconfig:",
+            "This kubeconfig expires on 2027-03-01. During the six months before that date, fetch the renewed kubeconfig:",
             "  clusterctl get kubeconfig management -n team > renewed.kubeconfig");
   }
 

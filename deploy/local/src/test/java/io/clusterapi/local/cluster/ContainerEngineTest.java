@@ -36,7 +36,7 @@ class ContainerEngineTest {
       delimiter = '|',
       textBlock =
           """
-          {"SecurityOptions":["name=rootless"],"CgroupVersion":"1"} | it is rootless without cgroups
+          {"SecurityOptions":["name=rootless"],"CgroupVersion":"1"} | it runs rootless without cgroup support
           {"SecurityOptions":["name=rootless"],"CgroupDriver":"none"} | Delegate=yes
           {"OSType":"windows"} | it runs Windows containers
           """)

@@ -44,7 +44,7 @@ class RecipeTest {
     assertThatThrownBy(
             () -> new Recipe("aws", "default", "demo", Recipe.KUBERNETES, 1, -1).bundle(List.of()))
         .isInstanceOf(Failure.class)
-        .hasMessageContaining("-1 workers");
+        .hasMessageContaining("workers cannot be -1");
   }
 
   @Test

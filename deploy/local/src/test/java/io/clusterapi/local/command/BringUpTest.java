@@ -57,10 +57,10 @@ class BringUpTest {
     LocalStack first = bringUp().orElseThrow();
     assertThat(bringUp()).isEmpty();
     assertThat(said.toString(StandardCharsets.UTF_8))
-        .contains("The stack is already running.", "set capi.local.secure=true");
+        .contains("The local management plane is already running.", "set capi.local.secure=true");
     options = options.withLauncher(new LauncherSettings(Map.of("capi.local.secure", "true")));
     assertThatThrownBy(this::bringUp)
-        .hasMessageContaining("the running broker was started with false");
+        .hasMessageContaining("the running Kafka broker was started with the value false");
     assertThat(first.isAlive(Component.KAFKA)).isTrue();
   }
 
@@ -76,7 +76,8 @@ class BringUpTest {
     assertThat(bringUp()).isEmpty();
 
     assertThat(said.toString(StandardCharsets.UTF_8))
-        .contains("The stack is running without postgres. Starting the missing components.")
+        .contains(
+            "The local management plane is running without postgres. Starting the missing components.")
         .containsPattern("  postgres +ready");
     assertThat(recorded(Component.KAFKA)).isEqualTo(kafka);
     assertThat(kafka.running()).isPresent();
@@ -116,7 +117,7 @@ class BringUpTest {
     assertThat(said.toString(StandardCharsets.UTF_8))
         .containsPattern("  kafka +ready +\\d+\\.\\d s  127\\.0\\.0\\.1:\\d+\\R")
         .containsPattern("  postgres +ready +\\d+\\.\\d s  127\\.0\\.0\\.1:\\d+\\R")
-        .containsPattern("The stack is ready after \\d+\\.\\d s\\.\\R")
+        .containsPattern("The local management plane is ready after \\d+\\.\\d s\\.\\R")
         .doesNotContain("\u001b");
   }
 

@@ -40,13 +40,15 @@ class CapiTest {
     assertThat(run("down")).isZero();
     assertThat(state.record(Component.KAFKA)).doesNotExist();
     assertThat(run("status")).isEqualTo(1);
-    assertThat(said()).endsWith("Nothing is running. Start it: ./capi up --detach\n");
+    assertThat(said())
+        .endsWith("Nothing is running. Start the management plane: ./capi up --detach\n");
   }
 
   @Test
   void statusWithoutAStackNamesTheStartCommand() {
     assertThat(run("status")).isEqualTo(1);
-    assertThat(said()).isEqualTo("Nothing is running. Start it: ./capi up --detach\n");
+    assertThat(said())
+        .isEqualTo("Nothing is running. Start the management plane: ./capi up --detach\n");
   }
 
   @Test
@@ -84,14 +86,16 @@ class CapiTest {
     Files.writeString(file, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n");
     assertThat(run("apply", "-f", file.toString())).isEqualTo(1);
     assertThat(err.toString())
-        .isEqualTo("error: The stack is not running.\nStart it: ./capi up --detach\n");
+        .isEqualTo(
+            "error: The local management plane is not running.\nStart it: ./capi up --detach\n");
   }
 
   @Test
   void theKubeconfigOfAClusterNeedsTheStack() {
     assertThat(run("kubeconfig", "demo")).isEqualTo(1);
     assertThat(err.toString())
-        .isEqualTo("error: The stack is not running.\nStart it: ./capi up --detach\n");
+        .isEqualTo(
+            "error: The local management plane is not running.\nStart it: ./capi up --detach\n");
   }
 
   @Test

@@ -86,7 +86,7 @@ class ImagesTest {
     Path file = base("arm64", "#!/bin/sh\nexit 1\n");
     Path java = BaseImage.read(file).unpackJava(folder.resolve("unpacked"));
     assertThat(new ClassData(java, programs).obstacle())
-        .contains("its Java does not run on this machine");
+        .contains("the base image's Java does not run on this machine");
 
     file = base("amd64", "#!/bin/sh\necho '    java.specification.version = 25'\n");
     java = BaseImage.read(file).unpackJava(folder.resolve("unpacked"));
@@ -150,10 +150,10 @@ class ImagesTest {
   @Test
   void refusesAnUnknownNameAndAStandInOnAnotherBase() {
     assertThatThrownBy(() -> ImageBuild.Request.ofThisMachine(List.of("zebra")))
-        .hasMessageContaining("--only names \"zebra\"");
+        .hasMessageContaining("--only contains \"zebra\"");
     assertThatThrownBy(
             () -> new ImageBuild.Request(List.of("kafka"), List.of("base"), List.of(), null, false))
-        .hasMessageContaining("The test image for kafka");
+        .hasMessageContaining("The kafka image is only for tests");
   }
 
   private Images images(String architecture) throws IOException {

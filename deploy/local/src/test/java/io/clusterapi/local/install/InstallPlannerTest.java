@@ -99,7 +99,7 @@ class InstallPlannerTest {
             "also needs capi.backup.s3.endpoint",
             "also needs capi.oidc.client-id",
             "client-secret-file does not begin with a slash",
-            "cannot see",
+            "cannot access",
             "lost, which does not exist",
             "sets CAPI_MAAS_API_KEY")
         .hasMessageNotContaining("hunter2");
@@ -172,7 +172,7 @@ class InstallPlannerTest {
     write(Takeover.marker(layout), old.root().toString());
     assertThat(plan(from).takeover()).as("an interrupted copy is repeated").isPresent();
     assertThatThrownBy(this::plan)
-        .hasMessageContaining("takeover of a local stack was interrupted");
+        .hasMessageContaining("takeover of a local management plane's data was interrupted");
   }
 
   @Test

@@ -99,7 +99,7 @@ class SharedDirectoryTest {
     users.put("postgres", "997");
 
     assertThatThrownBy(this::plan)
-        .hasMessageContaining("postgres has that ID")
+        .hasMessageContaining("the directory owner's ID belongs to the user postgres")
         .hasMessageNotContaining("usermod --uid 997");
   }
 

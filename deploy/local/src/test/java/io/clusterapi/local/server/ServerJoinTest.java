@@ -72,14 +72,15 @@ class ServerJoinTest {
         assertThatThrownBy(new MemberTable(other)::lockForUpgrade)
             .hasMessageContaining("Another server");
       }
-      assertThatThrownBy(() -> plan(two, settings)).hasMessageContaining("keys this server lacks");
+      assertThatThrownBy(() -> plan(two, settings))
+          .hasMessageContaining("this server does not have its keys");
       BackupSummary backup =
           new BackupSummary(directory, "id", Clusterctl.version(), Set.of(), Optional.empty());
       assertThatThrownBy(
               () ->
                   new ServerRestore(two, List.of(), said::add)
                       .prepare(release(two), backup, settings, ServerRestore.Mode.RESTORE))
-          .hasMessageContaining("The database of capi.postgres.url is not empty");
+          .hasMessageContaining("The database at capi.postgres.url is not empty");
       Path file = directory.resolve("capi.join");
       String key = new ServerJoin(one, List.of(), said::add).invite(file);
       assertThatThrownBy(
@@ -95,9 +96,10 @@ class ServerJoinTest {
       assertThat(two.layout().state().secretsKey())
           .hasSameTextualContentAs(one.layout().state().secretsKey());
       assertThat(SharedKeys.staging(two.layout())).doesNotExist();
-      assertThat(list(one)).contains("127.0.0.2").doesNotContain("differs");
+      assertThat(list(one)).contains("127.0.0.2").doesNotContain("different values");
       StateFolder.writePrivately(two.layout().state().apiTokens(), "another,ci,ci");
-      assertThat(list(two)).contains("differs from this server in secrets/api-tokens.csv.");
+      assertThat(list(two))
+          .contains("and this server have different values for secrets/api-tokens.csv.");
       assertThatThrownBy(() -> join.prepare(release(two), file, key, "127.0.0.2"))
           .hasMessageContaining("keys differ");
       new Membership(one, said::add).remove("127.0.0.2");

@@ -158,7 +158,8 @@ class ServerRestoreTest {
     RestoreRecord record = new RestoreRecord(server);
 
     assertThat(record.findUnfinished().orElseThrow().text()).contains("--restore /a.capi");
-    assertThatThrownBy(() -> prepare(backup("b"), Map.of())).hasMessageContaining("another backup");
+    assertThatThrownBy(() -> prepare(backup("b"), Map.of()))
+        .hasMessageContaining("a different backup");
     assertThat(prepare(backup("a"), Map.of()).settings()).isEqualTo(first.settings());
 
     restore().finish();
@@ -189,7 +190,7 @@ class ServerRestoreTest {
     assertThat(root).isEmptyDirectory();
     assertThat(prepare(old, Map.of(InstallPlanner.CLOUD, "real")).setting(InstallPlanner.PROVIDERS))
         .contains("maas");
-    assertThat(said).anyMatch(line -> line.contains("kubeconfigs and tokens"));
+    assertThat(said).anyMatch(line -> line.contains("Kubeconfigs and tokens"));
   }
 
   @Test

@@ -69,7 +69,7 @@ class InstallationRollbackTest {
                     List.of(),
                     line -> {})
                 ::plan)
-        .hasMessageContaining("the release before it");
+        .hasMessageContaining("the release from before that upgrade");
 
     new InstallationRollback(installation, true, true, false, line -> {}).run();
 

@@ -135,7 +135,8 @@ class LocalUpgradeTest {
       statement.execute("update compatibility set feature_level = 1");
       upgrade.rollBack(false);
 
-      assertThat(String.join("\n", said)).contains("V2 second", "Copy no data", "keeps its data");
+      assertThat(String.join("\n", said))
+          .contains("V2 second", "Skip the data copy", "its data is kept");
       assertThat(options.state().data(Component.POSTGRES)).doesNotExist();
     }
   }

@@ -53,8 +53,8 @@ public final class SealKeys {
   byte[] get(String id) throws SealException {
     if (!byId.containsKey(id)) {
       throw SealException.wrongKey(
-          "none of the keys encrypted this file; add the key that was listed first when"
-              + " the file was written");
+          "this file was not encrypted with any of the configured keys; add the key that encrypted"
+              + " it, which was the first configured key when the file was written");
     }
     return byId.get(id);
   }

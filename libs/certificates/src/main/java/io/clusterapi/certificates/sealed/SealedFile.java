@@ -88,7 +88,8 @@ public final class SealedFile {
     byte[] line = firstLine(sealed);
     Matcher header = parse(line);
     if (!isName.test(header.group(2))) {
-      throw SealException.damaged("the file belongs to another namespace, cluster or snapshot");
+      throw SealException.damaged(
+          "the file was written for another namespace, cluster or snapshot, not for the requested one");
     }
     Source source = new Source(sealed);
     try {

@@ -101,7 +101,7 @@ public class Isolation implements HealthIndicator {
     if (locks.isInOffice()) {
       var unused = ownership.superseded(reason);
     } else if (!stoodAside) {
-      LOG.warnf("%s; the other processes will reconcile the clusters", reason);
+      LOG.warnf("%s; the other processes of this service will reconcile the clusters", reason);
     }
   }
 

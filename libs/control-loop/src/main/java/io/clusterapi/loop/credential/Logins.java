@@ -176,8 +176,8 @@ public class Logins {
                     origin.words(),
                     verdict.answer.isEmpty() ? "" : " (" + verdict.answer + ")",
                     origin.remedy())
-            : ("%s rejected several logins of the account in %s, and one more could lock it. Check"
-                    + " the credentials; the next attempt is within 4 minutes")
+            : ("%s rejected several logins to the account specified in %s, and another failed login"
+                    + " could lock the account. Check the credentials; the next attempt is within 4 minutes")
                 .formatted(credential.service(), origin.words());
     Duration pause = Duration.between(clock.instant(), until);
     return OperationFailure.throttled(

@@ -12,13 +12,21 @@ public record Origin(String source, String words, String tenant, String remedy) 
   /** A Secret of the management plane. */
   public static Origin secret(String namespace, String name) {
     String source = CredentialChanges.secret(namespace, name);
-    return new Origin(source, source, namespace, "Correct the Secret; changes apply immediately");
+    return new Origin(
+        source,
+        source,
+        namespace,
+        "Correct the Secret; the provider uses the change without a restart");
   }
 
   /** An identity that has no Secret. */
   public static Origin identity(String kind, String namespace, String name) {
     String words = "%s %s/%s".formatted(kind, namespace, name);
-    return new Origin(words, words, namespace, "Correct the identity; changes apply immediately");
+    return new Origin(
+        words,
+        words,
+        namespace,
+        "Correct the cloud identity object; the provider uses the change without a restart");
   }
 
   /** The settings of a provider, which it reads when it starts. */
@@ -27,7 +35,7 @@ public record Origin(String source, String words, String tenant, String remedy) 
         names,
         names,
         "",
-        "Correct them (on Kubernetes, in Secret %s-credentials) and restart %s"
+        "Correct the provider's credential settings (on Kubernetes, in Secret %s-credentials) and restart %s"
             .formatted(provider, provider));
   }
 
@@ -37,6 +45,6 @@ public record Origin(String source, String words, String tenant, String remedy) 
         source,
         identity + " and its " + words,
         tenant,
-        "Correct the Secret or the identity; changes apply immediately");
+        "Correct the Secret or the cloud identity object; the provider uses the change without a restart");
   }
 }

@@ -124,7 +124,10 @@ public class Database {
   public void retryWhileAway(Runnable step) {
     if (!ServerWait.await(
         () -> attempt(step),
-        why -> LOG.warnf("%s. Check capi.postgres.url, and whether the server runs", why))) {
+        why ->
+            LOG.warnf(
+                "%s. Check capi.postgres.url, and check that the PostgreSQL server is running",
+                why))) {
       throw new ConfigurationException("stopped while waiting for the database");
     }
   }

@@ -98,7 +98,8 @@ public class Leadership implements HealthIndicator {
   /** Called when the tables show a newer term. Ends this process, and answers what to fail with. */
   public RuntimeException superseded() {
     return superseded(
-        "another process of this service took over from this one (term %d), which was cut off from the database"
+        ("another process of this service took over as leader (term %d) while this process was"
+                + " disconnected from the database")
             .formatted(term));
   }
 

@@ -150,7 +150,7 @@ final class LockSession {
         ResultSet rows = statement.executeQuery()) {
       rows.next();
       if (rows.getBoolean(1)) {
-        throw new SQLException("it is a standby or read-only");
+        throw new SQLException("the database server is a standby or read-only");
       }
       Map<Integer, SharedStatus.Partition> partitions = new HashMap<>();
       SharedStatus status =
@@ -230,7 +230,9 @@ final class LockSession {
 
   private void requireLead() throws SQLException {
     if (!leads()) {
-      throw new SQLException("the lock of this service was lost", NO_CONNECTION);
+      throw new SQLException(
+          "this process lost the database lock that made it the leader of its service",
+          NO_CONNECTION);
     }
   }
 

@@ -230,7 +230,7 @@ public class Locks {
     }
     leadership.setOverloaded(strain.isOverloaded());
     LOG.infof(
-        "this process is %s, so its database locks now expire after %d s without contact",
+        "this process is %s, so its database locks now expire if it does not contact the database for %d s",
         strain.isOverloaded() ? "overloaded (low on CPU or heap)" : "no longer overloaded",
         silence().toSeconds());
     return true;
@@ -359,14 +359,15 @@ public class Locks {
   /** After a loss, the locks stay until this process has stopped its work. */
   private boolean keepsPartitions(SharedStatus status, Map<Integer, Long> terms) {
     if (status.epoch() != ownership.epoch()) {
-      ownership.superseded("a process without capi.replicas.active took over from this replica");
+      ownership.superseded(
+          "this replica was replaced by another process, which runs with capi.replicas.active turned off");
       return false;
     }
     for (Map.Entry<Integer, Long> own : terms.entrySet()) {
       SharedStatus.Partition stored = status.partitions().get(own.getKey());
       if (stored == null || stored.term() != own.getValue()) {
         ownership.superseded(
-            "another replica took partition %d from this one, which was cut off from the database"
+            "another replica took over partition %d while this replica was disconnected from the database"
                 .formatted(own.getKey()));
         return false;
       }

@@ -124,7 +124,8 @@ public class CommandsConsumer implements HealthIndicator {
 
   private Uni<Void> take(ConsumerRecord<String, byte[]> record) {
     if (record.value() == null) {
-      throw new EventCodec.UnreadableEvent("no value; a command cannot be a tombstone");
+      throw new EventCodec.UnreadableEvent(
+          "the record has no value; a command cannot be a tombstone");
     }
     SpecificRecord command = codec.decode(record.value());
     CommandHandler<?> handler = handlers.get(command.getClass());

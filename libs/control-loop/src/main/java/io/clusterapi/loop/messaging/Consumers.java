@@ -42,7 +42,7 @@ public class Consumers {
     this.announcements = announcements;
     if (ownership.isDivided()) {
       Gauge.builder("capi.partitions", ownership::countOpen)
-          .description("Partitions whose clusters this active replica reconciles")
+          .description("Number of Kafka partitions whose clusters this active replica reconciles")
           .register(metrics);
     }
   }

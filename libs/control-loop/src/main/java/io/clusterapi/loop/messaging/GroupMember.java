@@ -209,7 +209,8 @@ final class GroupMember implements ConsumerRebalanceListener {
         count = consumer.listTopics(BROKER_TIMEOUT).getOrDefault(topic, List.of()).size();
       }
       if (count == 0 || count < partitions) {
-        throw new KafkaException("the broker does not know all partitions of " + topic + " yet");
+        throw new KafkaException(
+            "the broker has not reported all partitions of topic " + topic + " yet");
       }
       examples.put(count, topic + " has " + count);
     }

@@ -96,7 +96,7 @@ public class HistoryRelay implements HealthIndicator {
     this.emitter = emitter;
     this.clock = clock;
     Gauge.builder("capi.history.lag", () -> sent < 0 ? 0 : Math.max(0, journal.newest() - sent))
-        .description("Journal entries committed and not yet published to the history topic")
+        .description("Committed changes that have not been published to the history topic yet")
         .register(metrics);
   }
 
@@ -217,7 +217,10 @@ public class HistoryRelay implements HealthIndicator {
         try {
           batch.addAll(records.of(entry));
         } catch (RuntimeException e) {
-          LOG.errorf(e, "the history omits revision %d", entry.revision());
+          LOG.errorf(
+              e,
+              "revision %d could not be converted to history records, so it is missing from the history",
+              entry.revision());
         }
       }
       send(batch);
@@ -273,7 +276,9 @@ public class HistoryRelay implements HealthIndicator {
         .onFailure(Relay::isRefused)
         .recoverWithItem(
             refusal -> {
-              LOG.errorf("the history omits a change of %s: %s", key, refusal.getMessage());
+              LOG.errorf(
+                  "Kafka rejected a change to %s, so the change is missing from the history: %s",
+                  key, refusal.getMessage());
               return null;
             });
   }

@@ -12,7 +12,8 @@ final class Placement {
   static void require(Ownership ownership, ClusterKey cluster, ConsumerRecord<?, ?> record) {
     if (ownership.isDivided() && ownership.partitionOf(cluster) != record.partition()) {
       throw new EventCodec.UnreadableEvent(
-          "found in partition %d, but cluster %s is in partition %d; send it with ClusterPartitioner"
+          ("the record is in partition %d, but cluster %s belongs to partition %d; send the record"
+                  + " with ClusterPartitioner")
               .formatted(record.partition(), cluster, ownership.partitionOf(cluster)));
     }
   }

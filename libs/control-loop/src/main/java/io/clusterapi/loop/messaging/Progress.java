@@ -114,7 +114,7 @@ public final class Progress {
     return Optional.of(
         new HealthIndicator.Trouble(
             job,
-            "The service could not %s for more than %d s. Check that Kafka and the database answer."
+            "The service could not %s for more than %d s. Check that Kafka and the database are reachable."
                 .formatted(work, PATIENCE.toSeconds())));
   }
 }

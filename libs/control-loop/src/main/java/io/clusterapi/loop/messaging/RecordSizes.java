@@ -32,7 +32,7 @@ public final class RecordSizes {
    */
   public record Excess(String topic, int bytes, String field) {
     public String describe() {
-      return "its Kafka record on %s has %d bytes, and the limit is %d"
+      return "the object's Kafka record on %s has %d bytes, and the limit is %d"
           .formatted(topic, bytes, LIMIT);
     }
 

@@ -121,7 +121,7 @@ public class Relay implements HealthIndicator {
             .description("Events that cannot be published because Kafka rejects them")
             .register(metrics);
     Gauge.builder("capi.relay.lag", () -> started ? Math.max(0, journal.newest() - sent) : 0)
-        .description("Journal entries committed and not yet published")
+        .description("Committed changes that have not been published to Kafka yet")
         .register(metrics);
   }
 
@@ -283,7 +283,7 @@ public class Relay implements HealthIndicator {
             .toList();
     if (!records.isEmpty()) {
       LOG.infof(
-          "%d records reached Kafka out of order; republishing the current state of their keys",
+          "%d records reached Kafka out of order; republishing the current state for the affected record keys",
           records.size());
     }
     return records;
@@ -319,7 +319,8 @@ public class Relay implements HealthIndicator {
       return factory.records(entry);
     } catch (RuntimeException e) {
       skipped.increment();
-      LOG.errorf(e, "revision %d cannot be turned into events and is left out", entry.revision());
+      LOG.errorf(
+          e, "revision %d cannot be converted to Kafka events and is skipped", entry.revision());
       return List.of();
     }
   }
@@ -337,7 +338,7 @@ public class Relay implements HealthIndicator {
   private Uni<Void> skip(Outgoing record, Throwable failure) {
     skipped.increment();
     LOG.errorf(
-        "%s of revision %d cannot be published on %s and is left out: %s",
+        "record %s of revision %d cannot be published to topic %s and is skipped: %s",
         record.key(), record.revision(), record.topic(), failure.getMessage());
     return Uni.createFrom().voidItem();
   }

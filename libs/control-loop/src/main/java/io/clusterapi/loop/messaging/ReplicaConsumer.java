@@ -177,7 +177,7 @@ public class ReplicaConsumer implements HealthIndicator {
         ownership.superseded(e.getMessage());
         return;
       } catch (RuntimeException e) {
-        LOG.error("the consumer failed", e);
+        LOG.error("the Kafka consumer failed", e);
         ownership.superseded("this replica cannot read its topics");
         return;
       }

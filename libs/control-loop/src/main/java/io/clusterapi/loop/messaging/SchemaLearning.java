@@ -70,6 +70,7 @@ public class SchemaLearning {
                 found.forEach(
                     (fingerprint, schema) ->
                         LOG.infof(
-                            "learned the schema %016x of %s", fingerprint, schema.getName())));
+                            "loaded Avro schema %016x for record type %s",
+                            fingerprint, schema.getName())));
   }
 }

@@ -58,7 +58,8 @@ public class StatesConsumer implements HealthIndicator {
   private final SchemaLearning schemas;
   private final CredentialNotices notices;
   private final EventCodec codec = new EventCodec();
-  private final Progress progress = new Progress("states", "read the states of other services");
+  private final Progress progress =
+      new Progress("states", "read the objects that other services publish");
   private final AcknowledgedInOrder acknowledged =
       new AcknowledgedInOrder(MOST_AT_ONCE, progress::fail);
   private final JoinedWrites<Read> writes =
@@ -220,7 +221,8 @@ public class StatesConsumer implements HealthIndicator {
 
   private ReceivedState read(ConsumerRecord<String, byte[]> record) {
     if (record.key() == null) {
-      throw new EventCodec.UnreadableEvent("no key; expected namespace/cluster/kind/name");
+      throw new EventCodec.UnreadableEvent(
+          "the record has no key; expected a key in the form namespace/cluster/kind/name");
     }
     RecordKey key = RecordKey.parse(record.key());
     Placement.require(ownership, new ClusterKey(key.namespace(), key.cluster()), record);
@@ -243,7 +245,10 @@ public class StatesConsumer implements HealthIndicator {
         || !topic.records().contains(state.getClass())
         || !(state.get(0) instanceof Meta meta)) {
       throw new EventCodec.UnreadableEvent(
-          state.getSchema().getName() + " does not belong on " + record.topic());
+          "a record of type "
+              + state.getSchema().getName()
+              + " does not belong on topic "
+              + record.topic());
     }
     return new ReceivedState(
         record.topic(), key, meta.getResourceVersion(), record.value(), state, relevant);

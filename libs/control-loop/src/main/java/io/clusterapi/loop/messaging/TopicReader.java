@@ -160,7 +160,7 @@ public class TopicReader {
     long lastRecord = System.nanoTime();
     while (!wanted.isEmpty()) {
       if (System.nanoTime() - lastRecord > PATIENCE.toNanos()) {
-        throw new KafkaException("Kafka delivers no records of " + wanted.keySet());
+        throw new KafkaException("Kafka returned no records from " + wanted.keySet());
       }
       for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
         lastRecord = System.nanoTime();

@@ -94,7 +94,8 @@ public class TopicSetup {
       throw new ConfigurationException(e.getMessage());
     } catch (TimeoutException e) {
       LOG.warnf(
-          "Kafka at %s does not answer (%s). Nothing is published until it does. If it is up, compare capi.kafka.security-protocol with the protocol of that port",
+          "Kafka at %s does not answer (%s). Nothing is published until it does."
+              + " If Kafka is running, check that capi.kafka.security-protocol matches the protocol of that port",
           setup.client().get("bootstrap.servers"), e.getMessage());
       again(timeout, leads);
     }
@@ -176,8 +177,9 @@ public class TopicSetup {
       optionalExists.put(topic, exists);
       if (!exists && reportedAbsent.add(topic)) {
         LOG.warnf(
-            "commands wait for the topic %s, which does not exist or has no ACL. If its provider is"
-                + " installed, create what this command lists: capi topics",
+            "commands cannot be published yet, because topic %s does not exist or has no ACL."
+                + " If the provider that uses this topic is installed, run capi topics, and create the"
+                + " topics and ACLs that it lists",
             KafkaPrefix.of(setup.client()).add(topic));
       }
       return exists;

@@ -38,7 +38,7 @@ final class Moments {
             });
     if (open.size() == MOST) {
       throw new MoveRefused(
-          "%d backups are running or were killed: try again in %d minutes"
+          "too many backups (%d) are still running or were interrupted: try again in %d minutes"
               .formatted(MOST, UNUSED.toMinutes()));
     }
     try {
@@ -93,6 +93,7 @@ final class Moments {
 
   static MoveRefused ended() {
     return new MoveRefused(
-        "the database does not have the backup's snapshot. Run the command again. All services must use the same database");
+        "the database snapshot that this backup was reading is not available."
+            + " Check that all services use the same database, and run the command again");
   }
 }

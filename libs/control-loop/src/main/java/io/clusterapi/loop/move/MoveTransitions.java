@@ -89,7 +89,8 @@ final class MoveTransitions {
   /** Removes items as they were just read, whatever finalizers they have. */
   Transition departure(Move move, List<MoveItem> items) {
     Transition transition = empty();
-    List<Note> because = List.of(new Note(MoveReason.MovedAway, "belongs to " + move.peerName()));
+    List<Note> because =
+        List.of(new Note(MoveReason.MovedAway, "the object now belongs to " + move.peerName()));
     for (MoveItem item : items) {
       MoveEntry entry = item.entry();
       switch (entry.type()) {
@@ -145,8 +146,8 @@ final class MoveTransitions {
     String uid = write.object().getMetadata().getUid();
     if (before != null && !before.uid().equals(uid)) {
       throw new MoveRefused(
-          ("cannot adopt an instance, because %s already uses its name: run clusterctl move"
-                  + " --abort, and delete that object")
+          ("cannot adopt an instance, because the existing object %s has the name that the instance"
+                  + " needs: run clusterctl move --abort, and delete that object")
               .formatted(MoveEntry.key(before.kind().kind(), before.namespace(), before.name())));
     }
     ObjectNode tree = Mapper.toTree(write.object());
@@ -170,7 +171,8 @@ final class MoveTransitions {
         write.memory() == null ? null : Mapper.valueToTree(write.memory()),
         List.of(
             new Note(
-                MoveReason.HostsAdopted, "the cluster's instances have changed since the backup")));
+                MoveReason.HostsAdopted,
+                "the object was updated to match the cluster's instances, which have changed since the backup")));
   }
 
   static Transition remembering(List<Transition.MemoryWrite> memories) {
@@ -203,7 +205,10 @@ final class MoveTransitions {
         || !object.at("/metadata/uid").asText().equals(entry.uid())
         || !object.at("/metadata/name").asText().equals(entry.name())
         || !object.at("/metadata/namespace").asText().equals(entry.namespace())) {
-      throw new MoveRefused(entry.key() + " was sent with the content of a different object");
+      throw new MoveRefused(
+          "the content that was sent for "
+              + entry.key()
+              + " does not match that object's name, namespace or UID");
     }
     try {
       Mapper.fromTree(object, kind(entry).type());
@@ -237,7 +242,7 @@ final class MoveTransitions {
   /** Leaves out the cause, which may quote a secret. */
   private static MoveRefused unreadable(MoveEntry entry) {
     return new MoveRefused(
-        "this version cannot read %s: upgrade the target to the version of the source"
+        "this version cannot read %s: upgrade the target management plane to the version of the source"
             .formatted(entry.key()));
   }
 

@@ -262,7 +262,8 @@ class ServiceBackups implements BackupParticipant {
   public void resumeAll(List<ClusterName> clusters) {
     if (fence.holdsAll()) {
       throw new MoveRefused(
-          "all clusters are held while the database may have gone back: see clusterctl restore --status, and run "
+          "all clusters are held (not reconciled), because the database may have lost its latest"
+              + " changes: see clusterctl restore --status, and run "
               + DatabaseState.COMMAND);
     }
     for (ClusterName cluster : clusters) {
@@ -278,6 +279,6 @@ class ServiceBackups implements BackupParticipant {
   private Move restore(String id) {
     return get(moves.find(id))
         .filter(Move::restores)
-        .orElseThrow(() -> new MoveRefused("there is no restore " + id + " here"));
+        .orElseThrow(() -> new MoveRefused("this management plane has no restore with ID " + id));
   }
 }

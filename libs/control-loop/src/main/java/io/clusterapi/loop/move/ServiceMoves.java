@@ -173,7 +173,8 @@ public class ServiceMoves implements MoveParticipant {
     Move move = undecided(id);
     if (move.side() != Move.Side.TARGET || !fence.isClosed()) {
       throw new MoveRefused(
-          "only the target of a move accepts objects, and only after it has paused the namespaces");
+          "this management plane cannot accept the moved objects, because it is not the target of"
+              + " the move or has not paused the namespaces yet");
     }
     return move;
   }
@@ -198,7 +199,8 @@ public class ServiceMoves implements MoveParticipant {
     }
     if (!move.givesUp()) {
       throw new MoveRefused(
-          "%s is %s, so nothing is removed here".formatted(move.title(), move.phase()));
+          "the moved objects cannot be removed from this management plane while %s is in phase %s"
+              .formatted(move.title(), move.phase()));
     }
     Map<String, Map<String, String>> arrivals = new HashMap<>();
     for (MoveEntry entry : entries) {
@@ -247,8 +249,8 @@ public class ServiceMoves implements MoveParticipant {
           && move.namespaces().contains(held.namespace())
           && (move.clusters().isEmpty() || move.clusters().contains(held.toString()))) {
         throw new MoveRefused(
-            ("cluster %s has been held since a restore: see clusterctl restore --status, and"
-                    + " release it first")
+            ("cluster %s has been held (not reconciled) since a restore: see clusterctl restore"
+                    + " --status, and release the cluster first")
                 .formatted(held));
       }
     }
@@ -265,7 +267,8 @@ public class ServiceMoves implements MoveParticipant {
                     && !SHARED_KINDS.contains(entry.kind());
         if (move.side() == Move.Side.SOURCE ? ofCluster : entry.arrived()) {
           throw new MoveRefused(
-              "%s is still here, but belongs to %s".formatted(entry.key(), move.peerName()));
+              "the move cannot finish: %s now belongs to %s, but has not been removed from this management plane"
+                  .formatted(entry.key(), move.peerName()));
         }
       }
     }
@@ -282,7 +285,7 @@ public class ServiceMoves implements MoveParticipant {
 
   private Move known(String id) {
     return get(moves.find(id))
-        .orElseThrow(() -> new MoveRefused("there is no move " + id + " here"));
+        .orElseThrow(() -> new MoveRefused("this management plane has no move with ID " + id));
   }
 
   private Move undecided(String id) {

@@ -70,7 +70,7 @@ public class SuccessorHolds {
       standstill.end();
     }
     if (!fence.held().containsAll(names)) {
-      throw new MoveRefused("this service has not stopped its work on the clusters yet");
+      throw new MoveRefused("this service has not stopped reconciling the clusters yet");
     }
     if (definition.owner() == Owner.CLUSTER) {
       clusters.forEach(this::show);

@@ -33,7 +33,8 @@ import java.util.Optional;
 @ApplicationScoped
 class Surveys {
   private static final Duration DATABASE = Duration.ofSeconds(60);
-  private static final String LET_UPSTREAM = ".\nLet upstream finish this change, or revert it.";
+  private static final String LET_UPSTREAM =
+      ".\nWait for upstream Cluster API to finish this change, or revert the change.";
 
   private final ServiceDefinition definition;
   private final StoredSnapshots snapshots;

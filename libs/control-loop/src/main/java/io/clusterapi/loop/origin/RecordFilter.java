@@ -66,7 +66,8 @@ public class RecordFilter implements HealthIndicator {
     this.clock = clock;
     this.ignored =
         Counter.builder("capi.kafka.foreign.records")
-            .description("Records of another management plane or an earlier installation")
+            .description(
+                "Kafka records that came from another management plane or an earlier installation")
             .register(metrics);
   }
 
@@ -154,7 +155,7 @@ public class RecordFilter implements HealthIndicator {
   private void noteConflict(String sender, String topic) {
     if (trouble().isEmpty()) {
       LOG.errorf(
-          "the %s of another management plane writes to %s; its records are ignored",
+          "service %s of another management plane is writing to topic %s; its records are ignored",
           sender, topic);
     }
     conflictEnds = clock.instant().plus(CONFLICT);
@@ -166,9 +167,10 @@ public class RecordFilter implements HealthIndicator {
         ? Optional.of(
             new Trouble(
                 "kafka-conflict",
-                "Another management plane has written to the same Kafka topics. This service"
-                    + " ignores its records, but may have missed some of its own. Stop the other"
-                    + " management plane or give it its own topics, then run clusterctl republish."))
+                "Another management plane has written to the same Kafka topics."
+                    + " This service ignores those records, but may have missed records from its own"
+                    + " management plane. Stop the other management plane or give it its own topics, then run"
+                    + " clusterctl republish."))
         : Optional.empty();
   }
 }

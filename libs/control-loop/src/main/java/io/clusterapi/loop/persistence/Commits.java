@@ -100,15 +100,18 @@ public class Commits {
         Counter.builder("capi.transitions").description("Transitions committed").register(metrics);
     this.rows =
         Counter.builder("capi.transitions.rows")
-            .description("Objects, memories, records, commands and operations committed")
+            .description(
+                "Number of objects, internal controller states, records, commands and operations"
+                    + " committed to the database")
             .register(metrics);
     this.characters =
         Counter.builder("capi.transitions.characters")
-            .description("Length of the committed transitions as JSON")
+            .description("Size of the committed changes as JSON")
             .register(metrics);
     this.conflicts =
         Counter.builder("capi.transitions.conflicts")
-            .description("Transitions rejected because an object had been modified")
+            .description(
+                "Commits that were rejected because an object had been modified concurrently")
             .register(metrics);
   }
 
@@ -213,7 +216,7 @@ public class Commits {
 
   /** The replica hears the newest revision again with the next confirmation of its locks. */
   private void skipAnnounced(Throwable failure) {
-    LOG.warnf("the journal could not be read: %s", failure.getMessage());
+    LOG.warnf("the change journal could not be read from the database: %s", failure.getMessage());
     synchronized (queue) {
       announced = 0;
     }
@@ -323,8 +326,7 @@ public class Commits {
   /** Planners and moves read again before they repeat a commit. A client must be told to do so. */
   private void lost(List<Waiting> batch, Throwable failure) {
     unsure = true;
-    LOG.warnf(
-        "the database did not confirm %d transitions: %s", batch.size(), failure.getMessage());
+    LOG.warnf("the database did not confirm %d commits: %s", batch.size(), failure.getMessage());
     for (Waiting waiting : batch) {
       boolean ofClient = waiting.request() && !waiting.transition().isEmpty();
       waiting.answer().fail(ofClient ? new ResourceStore.OutcomeUnknown(failure) : failure);
@@ -394,7 +396,9 @@ public class Commits {
       return;
     }
     if (batch.size() > 1) {
-      LOG.warnf("%d transitions could not be written: %s", batch.size(), failure.getMessage());
+      LOG.warnf(
+          "%d commits could not be written to the database: %s",
+          batch.size(), failure.getMessage());
       batch.forEach(waiting -> waiting.answer().fail(failure));
       next();
       return;
@@ -403,7 +407,7 @@ public class Commits {
     if (answer instanceof ResourceStore.Conflict) {
       conflicts.increment();
     } else if (answer == failure) {
-      LOG.warnf("a transition could not be written: %s", failure.getMessage());
+      LOG.warnf("a commit could not be written to the database: %s", failure.getMessage());
     }
     batch.get(0).answer().fail(answer);
     next();

@@ -73,7 +73,7 @@ public final class CompactObjects {
       try {
         return Mapper.json().readValue(text, FIELDS);
       } catch (IOException e) {
-        throw new UncheckedIOException("a serialized JSON tree cannot be read", e);
+        throw new UncheckedIOException("an object's stored JSON cannot be read", e);
       }
     }
   }

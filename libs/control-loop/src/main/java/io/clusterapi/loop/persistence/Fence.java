@@ -33,8 +33,9 @@ public class Fence {
      */
     Moving(String namespace, String move) {
       super(
-          ("the namespace %s is read-only during %s. Wait for it to finish; if it was interrupted,"
-                  + " run the same command again, or clusterctl move --abort")
+          ("the namespace %s is read-only during %s."
+                  + " Wait for it to finish; if it was interrupted, run the same command again, or cancel it"
+                  + " with clusterctl move --abort")
               .formatted(namespace, move));
     }
   }

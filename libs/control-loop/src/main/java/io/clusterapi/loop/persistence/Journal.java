@@ -343,7 +343,7 @@ public class Journal {
     Kind kind = KINDS_BY_TEXT.get(text);
     if (kind == null) {
       throw new IllegalStateException(
-          "the database contains a kind that this version does not know: " + text);
+          "the database contains a kind that this version does not support: " + text);
     }
     return kind;
   }

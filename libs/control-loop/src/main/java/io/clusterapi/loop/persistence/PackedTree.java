@@ -36,7 +36,7 @@ public final class PackedTree {
       try {
         unpacked = Mapper.json().readTree(Compression.expand(text));
       } catch (IOException e) {
-        throw new UncheckedIOException("a serialized JSON tree cannot be read", e);
+        throw new UncheckedIOException("an object's stored JSON cannot be read", e);
       }
       read = new WeakReference<>(unpacked);
     }

@@ -181,8 +181,8 @@ public class ReplicaCommits {
             rows -> {
               if (rows.size() == 0) {
                 throw ownership.superseded(
-                    "the database rejected received states because this replica no longer owns the"
-                        + " partition");
+                    "the database did not store object states received from Kafka, because this replica no"
+                        + " longer owns their partition");
               }
               Row row = rows.iterator().next();
               announcements.announce(row.getLong(1));
@@ -242,7 +242,7 @@ public class ReplicaCommits {
               if (entries.isEmpty()
                   || entries.get(entries.size() - 1).revision() != known + entries.size()) {
                 throw ownership.superseded(
-                    "the journal lacks entries after revision %d, which this replica has not read"
+                    "the change journal no longer has all entries after revision %d, so this replica cannot catch up"
                         .formatted(known));
               }
               journal.append(entries);

@@ -114,7 +114,9 @@ public final class ClusterOwner {
   private static Effect adopt(HasMetadata next, Meta cluster, Reason reason) {
     add(next, cluster);
     return new Effect.Update(
-        next, Note.of(reason, "Machines of Cluster %s are created from it", cluster.getName()));
+        next,
+        Note.of(
+            reason, "Machines of Cluster %s are created from this template", cluster.getName()));
   }
 
   /** The Cluster whose topology made this copy; null for other templates. */

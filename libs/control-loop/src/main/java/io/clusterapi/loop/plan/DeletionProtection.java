@@ -41,8 +41,8 @@ public final class DeletionProtection {
         .flatMap(need -> need.findMissingStep(allowed))
         .map(
             step ->
-                ("The protected Cluster %s needs this object. To cancel the deletion, apply the"
-                        + " object again. To continue it, %s")
+                ("The deletion of this object is blocked, because the protected Cluster %s needs it."
+                        + " To cancel the deletion, apply the object again. To continue the deletion, %s")
                     .formatted(snapshot.cluster(), step));
   }
 

@@ -27,7 +27,8 @@ public final class InPlaceUpdater {
   public static final Duration VALIDITY = Duration.ofMinutes(5);
 
   /** Why no extension can update a Machine whose instance was adopted after a restore. */
-  public static final String ADOPTED = "the specs of an adopted instance are unknown";
+  public static final String ADOPTED =
+      "the instance was adopted after a restore, so the specs that it was created from are unknown";
 
   private InPlaceUpdater() {}
 
@@ -135,7 +136,9 @@ public final class InPlaceUpdater {
     }
     Optional<Verdict> verdict = Verdict.of(question);
     return verdict.isEmpty()
-        ? Optional.of(question.describe("Asking whether the change can be made in place"))
+        ? Optional.of(
+            question.describe(
+                "Asking the runtime extension whether the change can be made in place"))
         : verdict
             .filter(known -> !known.allows())
             .map(known -> "Not updated in place: " + known.obstacle());

@@ -113,12 +113,14 @@ public record Obstacles(Set<Obstacle> present, PublishedFacts controlPlane) {
   private String describe(Obstacle obstacle) {
     return switch (obstacle) {
       case Deleting -> "the deletion of the Cluster";
-      case Paused -> "the end of the pause";
-      case Restoring -> "the end of EtcdRestore " + controlPlane.restore();
-      case Downgrade -> "a restore, since the control plane runs " + controlPlane.heldAt();
-      case NoPermit -> "a permit";
-      case NoClearance -> "the WorkloadChecks before the next replacement";
-      case NoSnapshot -> "the snapshot before the control plane's upgrade";
+      case Paused -> "reconciliation to be resumed";
+      case Restoring -> "EtcdRestore " + controlPlane.restore() + " to finish";
+      case Downgrade ->
+          "an etcd restore, because the spec has an older version than the control plane, which runs "
+              + controlPlane.heldAt();
+      case NoPermit -> "a rollout permit";
+      case NoClearance -> "the WorkloadChecks to pass before the next Machine is replaced";
+      case NoSnapshot -> "the etcd snapshot that is required before the control plane upgrade";
     };
   }
 }

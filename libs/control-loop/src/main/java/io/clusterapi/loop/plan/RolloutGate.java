@@ -474,7 +474,7 @@ public final class RolloutGate {
                     rollingOut.getType(),
                     false,
                     RolloutWait.CONDITION_REASON,
-                    "The change waits for " + check))
+                    "The change is waiting for " + check))
         .orElseGet(() -> isStopped() ? showStop(rollingOut) : rollingOut);
   }
 

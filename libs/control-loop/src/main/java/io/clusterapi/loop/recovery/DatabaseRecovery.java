@@ -106,7 +106,8 @@ public class DatabaseRecovery implements HealthIndicator {
     commits.onUnavailable(wakes::release);
     conditions.onNewCluster(wakes::release);
     Gauge.builder("capi.database.went.back", () -> isHeld() ? 1 : 0)
-        .description("1 while all clusters are held because the database has lost commits")
+        .description(
+            "1 while no cluster is reconciled because the database has lost committed changes")
         .register(metrics);
   }
 
@@ -264,10 +265,15 @@ public class DatabaseRecovery implements HealthIndicator {
     if (predatesHold(now)) {
       exit();
     } else if (known > stored.revision()) {
-      holdAfter(stored.revision(), "it had committed", known, now);
+      holdAfter(stored.revision(), "had already committed", known, now);
     } else if (now.check() != Check.Current && await(commits.hasLostReceivedState())) {
       await(
-          hold(now, service + " no longer has a state that it had received", known)
+          hold(
+                  now,
+                  "the database has lost an object update that "
+                      + service
+                      + " had received from Kafka and stored",
+                  known)
               .chain(this::read));
     } else if (leading) {
       if (now.check() == Check.Checking) {
@@ -279,7 +285,9 @@ public class DatabaseRecovery implements HealthIndicator {
         conditions.show();
       }
       if (now.check() == Check.Checked && hasLasted(WAIT_FOR_OTHERS)) {
-        LOG.warn("not all services have checked the database; this one continues without them");
+        LOG.warn(
+            "not all services have checked the database for lost changes; this service continues"
+                + " without waiting for the remaining services");
         await(rows.confirm());
       }
       return now.check() == Check.Checked;
@@ -297,7 +305,7 @@ public class DatabaseRecovery implements HealthIndicator {
       DatabaseCheckRows.Baseline baseline = stored.baseline().get();
       OptionalLong found = newer.find(stored.state().own().store(), baseline);
       if (found.isPresent()) {
-        holdAfter(baseline.revision(), "Kafka has", found.getAsLong(), stored.state());
+        holdAfter(baseline.revision(), "Kafka already has", found.getAsLong(), stored.state());
         return;
       }
     }
@@ -306,7 +314,7 @@ public class DatabaseRecovery implements HealthIndicator {
 
   private void holdAfter(long revision, String witness, long known, DatabaseState before) {
     String finding =
-        "%s found revision %d there, but %s revision %d"
+        "%s found revision %d in the database, but %s revision %d"
             .formatted(service, revision, witness, known);
     await(hold(before, finding, known).chain(this::read));
   }
@@ -315,7 +323,7 @@ public class DatabaseRecovery implements HealthIndicator {
     fence.setHoldsAll(true);
     Thread.sleep(BEFORE_EXIT.toMillis());
     stopped = true;
-    ownership.superseded("this process has to read the database again");
+    ownership.superseded("this process must reload its state from the database");
   }
 
   private boolean hasLasted(Duration length) {
@@ -342,7 +350,7 @@ public class DatabaseRecovery implements HealthIndicator {
             "The database has restarted or failed over. No cluster is reconciled "
                 + (known.check() == Check.Checking
                     ? "until Kafka confirms that no commit is lost. Check that Kafka is running."
-                    : "until all services have checked it, for %d seconds at most."
+                    : "until all services have checked the database for lost changes, which takes at most %d seconds."
                         .formatted(WAIT_FOR_OTHERS.toSeconds()))));
   }
 
@@ -352,7 +360,8 @@ public class DatabaseRecovery implements HealthIndicator {
   }
 
   private static String describe(String finding) {
-    return "All clusters are held, because the database went back: %s. Apply your latest manifests, then run %s."
+    return ("All clusters are held (not reconciled), because the database went back to an earlier"
+            + " state: %s. Apply your latest manifests, then run %s.")
         .formatted(finding, DatabaseState.COMMAND);
   }
 }

@@ -145,7 +145,8 @@ public class KafkaRecovery implements HealthIndicator {
       return Optional.of(
           new Trouble(
               JOB,
-              "The service cannot check or repair its topics in Kafka. Its log names the topic or the permission, and the fix."));
+              "The service cannot check or repair its topics in Kafka."
+                  + " See the service's log for the affected topic or the missing permission, and for the fix."));
     }
     return fence.hasStaleViews()
         ? Optional.of(
@@ -165,7 +166,8 @@ public class KafkaRecovery implements HealthIndicator {
     return switch (state.phase()) {
       case Preparing -> "This service is repairing the topics and resetting its offsets.";
       case Republishing -> "This service is republishing its objects.";
-      case CatchingUp, Finished -> "This service is reading what the others have published.";
+      case CatchingUp, Finished ->
+          "This service is reading the objects that the other services have published.";
       case Prepared, Republished ->
           "This service is waiting for %s. The gateway and all services must be running."
               .formatted(state.awaited().isEmpty() ? "the gateway" : state.awaited());

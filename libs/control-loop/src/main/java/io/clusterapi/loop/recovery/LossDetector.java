@@ -105,7 +105,7 @@ class LossDetector {
   Map<TopicPartition, Long> readConsumedEnds() throws TimeoutException {
     Map<TopicPartition, Long> ends = new HashMap<>(reader.inspect(Set.of(), List.of()).ends());
     if (!setup.notePartitions(ends.keySet())) {
-      throw new TimeoutException("the brokers do not know all partitions yet");
+      throw new TimeoutException("the brokers have not reported all partitions yet");
     }
     ends.keySet().removeIf(partition -> !channels.consumes(partition.topic()));
     return ends;
@@ -126,8 +126,8 @@ class LossDetector {
               .containsAll(damaged);
       LOG.warnf(
           withheld
-              ? "the commands that waited for %s can be published"
-              : "Kafka has lost records of %s",
+              ? "topics %s are now available, so the commands that were waiting for them can be published"
+              : "Kafka has lost records from topics %s",
           new TreeSet<>(damaged.stream().map(TopicPartition::topic).toList()));
       await(
           recovery.reportLoss(

@@ -100,7 +100,9 @@ class BackgroundCheck {
       List<Survey> all,
       Map<ClusterKey, Instant> deadlines) {
     List<Survey> stored = all.stream().filter(one -> own.test(one.key())).toList();
-    LOG.infof("this process takes partitions %s with %d clusters", partitions, stored.size());
+    LOG.infof(
+        "this process is taking over partitions %s, which contain %d clusters",
+        partitions, stored.size());
     seniority.stood(stored.stream().map(Survey::key).toList());
     unchecked.add(own, stored, deadlines).forEach(key -> queue.submit(key, new Input.Replan()));
     synchronized (this) {

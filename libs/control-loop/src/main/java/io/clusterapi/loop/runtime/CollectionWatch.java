@@ -132,7 +132,7 @@ final class CollectionWatch<T> {
   /** A policy must not end a soak on health that nobody observes. */
   private synchronized void openLater(Throwable failure) {
     LOG.warnf(
-        "listing the %s of %s again: %s",
+        "the watch of %s in %s failed, so they will be listed again: %s",
         request.kind().plural(), request.scope().orElse("all namespaces"), failure.getMessage());
     complete = false;
     vertx.setTimer(2_000, timer -> open());

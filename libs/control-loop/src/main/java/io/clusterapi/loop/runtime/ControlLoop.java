@@ -35,7 +35,7 @@ class ControlLoop {
     this.replica = replica;
     Gauge.builder("capi.leading", () -> leadership.isServing() && leadership.isHeld() ? 1 : 0)
         .description(
-            "1 in the process that leads its service, 0 in one that is on standby or is cut off"
+            "1 if this process is the leader of its service, 0 if it is on standby or disconnected"
                 + " from the database")
         .register(metrics);
   }

@@ -75,7 +75,7 @@ public class FailedCalls {
     Entry entry = add(entries, call);
     if (entry.count() == LASTING || (last && entry.count() < LASTING)) {
       LOG.infof(
-          "a call for %s failed: %s: status %d, code %s, request IDs %s",
+          "an external call for cluster %s failed: %s: status %d, code %s, request IDs %s",
           key, call.action(), call.receipt().status(), call.code(), call.receipt().requestIds());
     }
     if (clusters > CLUSTERS) {

@@ -92,7 +92,7 @@ class Foundation {
         throw wrong;
       }
       if (!Outage.caused(e)) {
-        throw new IllegalStateException("the tables cannot be prepared", e);
+        throw new IllegalStateException("the database tables cannot be prepared", e);
       }
       LOG.warnf("the database became unavailable during startup: %s", e.getMessage());
       return false;
@@ -111,7 +111,7 @@ class Foundation {
   }
 
   private void takeOver() {
-    LOG.info("this process takes over");
+    LOG.info("this process is taking over as leader");
     topics.takePlaces(PATIENCE);
     tryToTakeOver();
   }
@@ -123,7 +123,7 @@ class Foundation {
       LOG.error(e.getMessage());
       Quarkus.asyncExit(1);
     } catch (SQLException | RuntimeException e) {
-      LOG.warnf("this process cannot lead yet: %s", e.getMessage());
+      LOG.warnf("this process cannot become the leader yet: %s", e.getMessage());
       CompletableFuture.delayedExecutor(
               TRY_AGAIN.toMillis(), TimeUnit.MILLISECONDS, Infrastructure.getDefaultWorkerPool())
           .execute(

@@ -81,7 +81,7 @@ class Handover {
     queue.reload(select(last, leaving)).join();
     watched.select(leaving).forEach(this::stopObserving);
     clusters.forget(leaving);
-    LOG.infof("this process gives up partitions %s", partitions);
+    LOG.infof("this process is releasing partitions %s", partitions);
   }
 
   /** An object has joined a cluster of another replica, so no planner here sees it again. */

@@ -85,7 +85,7 @@ class Leader {
     leadership.setServing(true);
     consumers.lead();
     recovery.lead();
-    LOG.infof("%s is up at revision %d, and leads", definition.name(), positions[0]);
+    LOG.infof("%s is up at revision %d, and is the leader", definition.name(), positions[0]);
   }
 
   /** Saves the positions. Called after the last commit. Blocks. */
@@ -105,7 +105,10 @@ class Leader {
         .subscribe()
         .with(
             rowCount -> LOG.debugf("pruned %d journal entries", rowCount),
-            failure -> LOG.warnf("the journal was not pruned: %s", failure.getMessage()));
+            failure ->
+                LOG.warnf(
+                    "old entries could not be removed from the change journal: %s",
+                    failure.getMessage()));
   }
 
   private void reseal() {

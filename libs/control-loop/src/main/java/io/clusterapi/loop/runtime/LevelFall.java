@@ -33,7 +33,7 @@ class LevelFall {
                     keys -> keys.forEach(queue::replan),
                     failure ->
                         LOG.errorf(
-                            "cannot plan the clusters at the lower feature level; restart this service: %s",
+                            "cannot reconcile the clusters after the feature level was lowered; restart this service: %s",
                             failure.getMessage())));
   }
 }

@@ -229,7 +229,8 @@ record ReconcileInputs(
       if (input instanceof Input.Ended ended
           && working.isBegun(ended.operation().intent().ownerUid(), ended.operation().id())) {
         Note because =
-            new Note(LoopReason.OperationSucceeded, "created by " + ended.operation().type());
+            new Note(
+                LoopReason.OperationSucceeded, "created by operation " + ended.operation().type());
         for (HasMetadata write : ended.writes()) {
           createdOrReplaced(working, write, because)
               .ifPresent(effect -> round.give(List.of(effect)));

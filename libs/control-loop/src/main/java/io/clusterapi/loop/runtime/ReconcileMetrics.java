@@ -25,9 +25,15 @@ final class ReconcileMetrics {
     waiting =
         counter(
             "capi.conditions.waiting",
-            "Changes to condition messages that were deferred until the next write");
-    plans = counter("capi.planning.plans", "Plans of an object or of a cluster");
-    reads = counter("capi.planning.reads", "Objects and states that planning read from lists");
+            "Changes to condition messages that were not saved immediately, but deferred until the next write");
+    plans =
+        counter(
+            "capi.planning.plans",
+            "Number of times that the changes for an object or a cluster were planned");
+    reads =
+        counter(
+            "capi.planning.reads",
+            "Number of objects and internal controller states that controllers listed while planning changes");
   }
 
   /**

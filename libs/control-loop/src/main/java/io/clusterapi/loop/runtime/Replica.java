@@ -165,7 +165,7 @@ class Replica implements Locks.Work {
         return;
       } catch (RuntimeException e) {
         // The next status brings the next try.
-        LOG.warnf("this process is waiting: %s", e.getMessage());
+        LOG.warnf("this process cannot continue yet and will retry: %s", e.getMessage());
         if (Outage.caused(e)) {
           firstLead.complete(null);
         } else {

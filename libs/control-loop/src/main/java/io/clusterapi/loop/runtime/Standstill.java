@@ -89,7 +89,9 @@ public class Standstill {
         .description("Namespaces that are paused for a move")
         .register(metrics);
     Gauge.builder("capi.restore.held.clusters", () -> fence.held().size())
-        .description("Clusters that wait for their release after a restore")
+        .description(
+            "Number of restored clusters that are on hold: they are not reconciled until an"
+                + " administrator releases them")
         .register(metrics);
   }
 
@@ -149,7 +151,7 @@ public class Standstill {
   private void alignRecovery() {
     if (!recovery.follow() && fence.hasStaleViews()) {
       resumeAll(() -> fence.setStaleViews(false));
-      LOG.info("Kafka is rebuilt; the clusters are reconciled again");
+      LOG.info("the Kafka topics have been rebuilt from the database; reconciliation has resumed");
     }
   }
 

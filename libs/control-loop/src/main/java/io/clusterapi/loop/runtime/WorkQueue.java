@@ -101,12 +101,13 @@ public class WorkQueue implements Intake {
     this.pace = storms.pace(this::dispatch);
     commits.onCommit(this::committed);
     Gauge.builder("capi.reconcile.waiting", () -> waiting())
-        .description("Clusters that wait for a reconciliation")
+        .description("Clusters that are waiting to be reconciled")
         .register(metrics);
     Gauge.builder("capi.storm.pause", () -> storms.pause().toNanos() / 1e9)
         .baseUnit("seconds")
         .description(
-            "Delay between reconciliations in a namespace that is throttled in favor of others")
+            "Delay that is added between the reconciliations of a busy namespace, so that other"
+                + " namespaces get enough CPU")
         .register(metrics);
     Gauge.builder("capi.lanes.waiting", () -> waiting())
         .description("The former name of capi_reconcile_waiting")

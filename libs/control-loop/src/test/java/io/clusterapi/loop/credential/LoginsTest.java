@@ -90,7 +90,8 @@ class LoginsTest {
     IntStream.range(0, 10).forEach(n -> logIn(logins, "careless", "wrong-" + n));
 
     assertThat(refusals).hasSize(3);
-    assertThat(logIn(logins, "careless", RIGHT)).contains("one more could lock it");
+    assertThat(logIn(logins, "careless", RIGHT))
+        .contains("another failed login could lock the account");
     assertThat(logIn(logins, "careful", RIGHT)).isEqualTo("session");
   }
 

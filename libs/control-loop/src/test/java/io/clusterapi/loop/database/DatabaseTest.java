@@ -119,11 +119,11 @@ class DatabaseTest {
             stranger.certificate().toString(),
             "tls.key",
             stranger.key().toString()),
-        "rejects the client certificate of capi.postgres.tls.certificate");
+        "rejects the client certificate in capi.postgres.tls.certificate");
     refused(
         Map.of("tls.mode", "disable", "tls.ca", "", "tls.certificate", "", "tls.key", ""),
         "capi.postgres.tls.mode, which is disable");
-    refused(Map.of("url", right.get("url") + "x"), "no database of that name");
+    refused(Map.of("url", right.get("url") + "x"), "no database with the name given");
   }
 
   @Test
@@ -184,7 +184,7 @@ class DatabaseTest {
         statement.execute(sign);
         assertThatThrownBy(new Migration(database)::refuseUnsafeRoll)
             .isInstanceOf(WrongSetting.class)
-            .hasMessageContaining("still run (schemas released)")
+            .hasMessageContaining("still running (database schemas released)")
             .hasMessageContaining("scale the Deployments in capi-system to 0");
       }
       statement.execute("drop schema released cascade");

@@ -80,13 +80,13 @@ class KafkaSecurityTest {
   void aWrongSettingIsNamed() {
     TestAuthority other = TestAuthority.in(folder, "other");
 
-    refused(Map.of("password", "wrong"), "refuses the user of capi.kafka.username");
-    refused(Map.of("username", "nobody"), "refuses the user of capi.kafka.username");
+    refused(Map.of("password", "wrong"), "rejects the user in capi.kafka.username");
+    refused(Map.of("username", "nobody"), "rejects the user in capi.kafka.username");
     refused(Map.of("tls.ca", other.certificate().toString()), "Set capi.kafka.tls.ca");
     refused(Map.of("tls.ca", ""), "Set capi.kafka.tls.ca");
     refused(
         Map.of("bootstrap-servers", "localhost:" + kafka.port()),
-        "Use a name of the certificate in capi.kafka.bootstrap-servers");
+        "Use one of the certificate's names in capi.kafka.bootstrap-servers");
   }
 
   @Test
@@ -133,7 +133,7 @@ class KafkaSecurityTest {
     assertThatThrownBy(() -> setUp(Map.of(), 3))
         .isInstanceOf(WrongSetting.class)
         .hasMessageContaining(
-            "keeps 1 copies of each record, but capi.kafka.replication asks for 3");
+            "keeps 1 copies of each record, but capi.kafka.replication requires 3");
   }
 
   private static void refused(Map<String, String> wrong, String message) {

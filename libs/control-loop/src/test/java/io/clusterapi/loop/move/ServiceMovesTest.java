@@ -117,7 +117,9 @@ class ServiceMovesTest {
     assertThatThrownBy(() -> moves.write(move.id(), items)).hasMessageContaining("ABORTED already");
     assertThatThrownBy(() -> moves.remove(move.id(), all))
         .hasMessageContaining("resident is not part");
-    assertThatThrownBy(() -> moves.release(move.id())).hasMessageContaining("guest is still here");
+    assertThatThrownBy(() -> moves.release(move.id()))
+        .hasMessageContainingAll(
+            "guest now belongs to", "has not been removed from this management plane");
     moves.remove(move.id(), arrived);
     moves.release(move.id());
 
@@ -161,7 +163,7 @@ class ServiceMovesTest {
     backups.closeMoment(later);
     assertThatThrownBy(() -> backups.keepMoment(moment)).isInstanceOf(MoveRefused.class);
     assertThatThrownBy(() -> backups.listAt("it's none", namespace, List.of()))
-        .hasMessageContaining("does not have the backup's snapshot");
+        .hasMessageContaining("snapshot that this backup was reading is not available");
   }
 
   @Test
@@ -182,7 +184,7 @@ class ServiceMovesTest {
     assertThat(find("written").object().path("data").has("copied")).isFalse();
     assertThat(operations.attempts(id)).hasSize(tries);
     assertThatThrownBy(() -> moves.hold(move(Side.SOURCE)))
-        .hasMessageContaining("release it first");
+        .hasMessageContaining("release the cluster first");
 
     moves.backups().resume(cluster);
     await().until(() -> find("written").object().path("data").has("copied"));

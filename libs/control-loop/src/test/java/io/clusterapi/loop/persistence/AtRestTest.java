@@ -272,7 +272,7 @@ class AtRestTest {
     Path shortKey = Files.writeString(folder.resolve("short"), "AAAA");
     assertThatThrownBy(
             () -> new SecretSeal(Optional.of(shortKey.toString())).seal(secret("u", "x")))
-        .hasMessageContaining("holds 3 bytes, expected 32");
+        .hasMessageContaining("decodes to 3 bytes, but a key must be 32");
   }
 
   private SecretSeal seal(String name, int fill) {

@@ -411,7 +411,7 @@ class ServiceTest {
               assertThat(headers.get("dead-letter-reason")).isNotBlank().isNotEqualTo("null");
             });
     assertThat(dead.stream().map(headers -> headers.get("dead-letter-reason")))
-        .contains("not this one", "no value; a command cannot be a tombstone");
+        .contains("not this one", "the record has no value; a command cannot be a tombstone");
   }
 
   @Test

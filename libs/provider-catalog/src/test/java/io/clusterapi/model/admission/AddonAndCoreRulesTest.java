@@ -137,7 +137,8 @@ class AddonAndCoreRulesTest {
   @Test
   void aConfigMapsKeysAreNotInBothParts() {
     assertThat(refusals(with("ConfigMap", "binaryData", "{key: b2s=}")))
-        .containsExactly("binaryData[key]: Invalid value: the same key also exists in data");
+        .containsExactly(
+            "binaryData[key]: Invalid value: the same key also exists in the ConfigMap's data field");
     assertThat(refusals(with("ConfigMap", "data", "{key: 5}")))
         .containsExactly("data[key]: Invalid value: must be a string, found an integer");
   }

@@ -171,7 +171,8 @@ class AdmissionTest {
     assertThat(refusals(with("Machine", "metadata.ownerReferences", owners)))
         .singleElement()
         .asString()
-        .contains("only one owner may have controller set to true, A a already has");
+        .contains(
+            "only one owner may have controller set to true, and A a is already the controller");
   }
 
   @Test

@@ -27,7 +27,7 @@ class AksRulesTest {
       quoteCharacter = '`',
       textBlock =
 """
-Cluster | 1.kind | NatGateway | [1].kind: Forbidden: NatGateway is not supported: create the resource in Azure
+Cluster | 1.kind | NatGateway | [1].kind: Forbidden: the kind NatGateway is not supported here: create the resource in Azure
 Cluster | 1.kind | ManagedCluster | [1].kind: Forbidden: move the ManagedCluster into an AzureASOManagedControlPlane
 Cluster | 1.kind | | [1].kind: Required value: choose from ResourceGroup, VirtualNetwork, VirtualNetworksSubnet
 Cluster | 1.spec | [] | [1].spec: Invalid value: []: must be an object
@@ -41,15 +41,15 @@ Cluster | 2.spec.owner | {armId: /subscriptions/s/resourceGroups/g} | must have 
 Cluster | 2.spec.addressPrefix | 10.1.0.0 | [2].spec.addressPrefix: Invalid value: "10.1.0.0": must be a range
 Cluster | 2.spec.addressPrefix | | [2].spec.addressPrefix: Required
 Cluster | 2.spec.routeTable.reference | {kind: RouteTable, name: r} | refer to it by armId
-Cluster | 1.metadata.annotations | {ASO/credential-from: mine} | all entries must use the same Secret
-Cluster | 1.metadata.annotations | {ASO/reconcile-policy: skip} | set the same policy on spec.resources[0]
+Cluster | 1.metadata.annotations | {ASO/credential-from: mine} | all entries must use the same credential Secret
+Cluster | 1.metadata.annotations | {ASO/reconcile-policy: skip} | set the same policy on the owner, spec.resources[0]
 Cluster | 0.metadata.annotations | {ASO/reconcile-policy: Skip} | supported values: "manage", "skip", "detach-on-delete"
 Cluster | 0.metadata.annotations | {ASO/reconcile-policy-if-exists: manage} | supported values: "skip"
 Cluster | 0.metadata.annotations | {ASO/resource-id: a} | [0].metadata.annotations[serviceoperator.azure.com/resource-id]: Forbidden
 ControlPlane | 0.apiVersion | containerservice.azure.com/v1api20240402preview | use containerservice.azure.com/v1api20240901
 ControlPlane | 0.spec.networkProfile.podCIDR | 10.0.0.0/8 | unknown field "spec.resources[0].spec.networkProfile.podCIDR", did you mean "podCidr"?
 ControlPlane | 0.spec.agentPoolProfiles | [{name: a}] | [0].spec.agentPoolProfiles: Forbidden: declare each pool as a MachinePool
-ControlPlane | 0.spec.kubernetesVersion | 1.32.1 | [0].spec.kubernetesVersion: Invalid value: "1.32.1": spec.version is v1.33.3
+ControlPlane | 0.spec.kubernetesVersion | 1.32.1 | [0].spec.kubernetesVersion: Invalid value: "1.32.1": conflicts with the control plane's spec.version, which is v1.33.3
 ControlPlane | 0.spec.dnsPrefix | | [0].spec.dnsPrefix: Required
 ControlPlane | 0.spec.identity.type | UserAssigned | [0].spec.identity.userAssignedIdentities: Required
 ControlPlane | 0.spec.disableLocalAccounts | true | also set aadProfile.managed
@@ -57,27 +57,27 @@ ControlPlane | 0.spec.identityProfile.k.clientIdFromConfig | {name: a} | [0].spe
 ControlPlane | 0.spec.servicePrincipalProfile | {clientId: msi, secret: {name: hunter2}} | [0].spec.servicePrincipalProfile.secret: Forbidden
 ControlPlane | 0.spec.windowsProfile | {adminUsername: a, adminPassword: hunter2} | [0].spec.windowsProfile.adminPassword: Forbidden
 ControlPlane | 0.spec.aadProfile.serverAppSecret | hunter2 | [0].spec.aadProfile.serverAppSecret: Forbidden
-ControlPlane | 0.spec.httpProxyConfig.httpProxy | "http://me:hunter2@proxy.example" | without user and password
+ControlPlane | 0.spec.httpProxyConfig.httpProxy | "http://me:hunter2@proxy.example" | without a user name or password
 ControlPlane | 0.spec.operatorSpec.configMaps | {a: b} | read status.oidcIssuerURL
 ControlPlane | 0.spec.operatorSpec.secretExpressions | [{name: a}] | [0].spec.operatorSpec.secretExpressions: Forbidden
 ControlPlane | 0.spec.operatorSpec.secrets.adminCredentials | {name: shop-ca, key: tls.key} | reserved for certificates or credentials
 ControlPlane | 0.spec.operatorSpec.secrets.userCredentials | {name: aso-credential, key: k} | reserved for certificates or credentials
 ControlPlane | 0.spec.operatorSpec.secrets.userCredentials | {name: other/a, key: k} | userCredentials.name: Invalid value: "other/a"
 ControlPlane | 0.spec.operatorSpec.secrets.userCredentials | {name: a, key: k, namespace: b} | unknown field
-ControlPlane | 1.spec.owner.name | other | must have the name of the ManagedCluster
+ControlPlane | 1.spec.owner.name | other | must refer by name to the ManagedCluster
 ControlPlane | 1.spec.maintenanceWindow.startDate | "2030-02-30" | must be a date
 ControlPlane | 1.spec.maintenanceWindow.schedule | {} | set exactly one of daily
 MachinePool | 0.metadata.annotations | {ASO/credential-from: other/keys} | must be the name of a Secret in this namespace
 MachinePool | 0.metadata.annotations | {ASO/reconcile-policy: detach-on-delete} | supported values: "manage"
-MachinePool | 0.spec.azureName | | [0].metadata.name: Invalid value: "demo-general": is also the name in Azure
+MachinePool | 0.spec.azureName | | [0].metadata.name: Invalid value: "demo-general": must be a valid Azure name
 MachinePool | 0.spec.availabilityZones | [1] | [0].spec.availabilityZones[0]: Invalid value: 1: must be a string
 MachinePool | 0.spec.mode | system | [0].spec.mode: Unsupported value: "system"
 MachinePool | 0.spec.count | 1001 | must be at most 1000
 MachinePool | 0.spec.count | 0 | a System pool needs at least 1 node
-MachinePool | 0.spec.maxCount | 3 | set enableAutoScaling to true
-MachinePool | 0.spec.scaleSetPriority | Spot | use mode User
-MachinePool | 0.spec.osSKU | Windows2022 | must match osType
-MachinePool | 0.spec.nodeTaints | [gpu] | must be key=value:effect
+MachinePool | 0.spec.maxCount | 3 | can only be set when enableAutoScaling is true
+MachinePool | 0.spec.scaleSetPriority | Spot | for a Spot pool, set mode to User
+MachinePool | 0.spec.osSKU | Windows2022 | must be a SKU of the operating system in osType
+MachinePool | 0.spec.nodeTaints | [gpu] | must have the form key=value:effect
 MachinePool | 0.spec.vnetSubnetReference | {name: nodes} | must have group network.azure.com and kind VirtualNetworksSubnet
 """)
   void aMistakeGetsOneRefusalWithItsPath(String kind, String path, String value, String message) {
@@ -116,15 +116,15 @@ MachinePool | 0.spec.vnetSubnetReference | {name: nodes} | must have group netwo
 Cluster | 0.spec.location | eastus | immutable, stored is "westeurope"
 Cluster | 0.spec.location | WestEurope |
 Cluster | 0.spec.azureName | demo |
-Cluster | 0.metadata.name | other | ResourceGroup demo was removed from the list, but it may contain the cluster
+Cluster | 0.metadata.name | other | ResourceGroup demo cannot be removed from the list, because that would delete the resource group
 Cluster | 2.metadata.name | other |
 ControlPlane | 0.spec.azureName | other | create a new cluster
 ControlPlane | 0.spec.owner.name | other | [0].spec.owner: Invalid value
 ControlPlane | 0.spec.apiServerAccessProfile.enablePrivateCluster | true | immutable, stored is nothing
 ControlPlane | 0.spec.apiServerAccessProfile.enablePrivateCluster | false |
 ControlPlane | 0.spec.sku.tier | Standard |
-ControlPlane | 1.metadata.name | other | keep that name
-MachinePool | 0.metadata.name | other | keep that name
+ControlPlane | 1.metadata.name | other | keep the previous name
+MachinePool | 0.metadata.name | other | keep the previous name
 MachinePool | 0.spec.vmSize | Standard_D4s_v3 | add a MachinePool with the new value
 MachinePool | 0.spec.kubeletConfig.failSwapOn | false | immutable
 MachinePool | 0.spec.availabilityZones | ["1"] | immutable
@@ -196,7 +196,7 @@ MachinePool | 0.spec.spotMaxPrice | -1.0 |
   void listsAreBoundedAndHaveNoDuplicates() {
     ObjectNode cluster = valid("Cluster");
     entries(cluster).add(entries(valid("Cluster")).get(2));
-    assertRefusal(Objects.refusals(cluster), "spec.resources[2] has this name too");
+    assertRefusal(Objects.refusals(cluster), "spec.resources[2] has the same name");
     edit(edit(cluster, "3.metadata.name", "other"), "3.spec.azureName", "NODES");
     assertRefusal(Objects.refusals(cluster), "spec.resources[3].spec.azureName");
 
@@ -229,7 +229,7 @@ MachinePool | 0.spec.spotMaxPrice | -1.0 |
 
     assertRefusal(
         Objects.create(Objects.with(template, list, entry.formatted("azureName"))).warnings(),
-        "a ClusterClass patch must replace");
+        "only if a ClusterClass patch replaces");
     assertRefusal(
         Objects.refusals(Objects.with(template, list, entry.formatted("size"))),
         list + "[0].spec.size");

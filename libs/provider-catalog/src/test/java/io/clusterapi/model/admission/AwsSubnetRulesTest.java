@@ -26,7 +26,7 @@ class AwsSubnetRulesTest {
         "{id: x, cidrBlock: 10.1.0.0/24, availabilityZone: a} | [x].cidrBlock | is outside",
         "{id: x, cidrBlock: 10.0.0.0/20, availabilityZone: a} | [x].cidrBlock | overlaps",
         "{id: x, cidrBlock: 10.0.1.0/24} | [x].availabilityZone | found none",
-        "{id: x, cidrBlock: 10.0.1.0/24, availabilityZone: b} | [x].availabilityZone | no public subnet"
+        "{id: x, cidrBlock: 10.0.1.0/24, availabilityZone: b} | [x].availabilityZone | requires a public subnet"
       })
   void aSubnetThatCannotBeMadeIsRefused(String subnet, String field, String words) {
     assertThat(
@@ -59,13 +59,13 @@ class AwsSubnetRulesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "subnets | [" + OPEN + "] | subnets[own]: Forbidden: the subnet exists",
+        "subnets | [" + OPEN + "] | subnets[own]: Forbidden: the subnet already exists",
         "subnets | ["
             + OPEN
-            + ", {id: own, cidrBlock: 10.1.1.0/24, availabilityZone: a}] | subnets[own]: Forbidden: the subnet exists",
+            + ", {id: own, cidrBlock: 10.1.1.0/24, availabilityZone: a}] | subnets[own]: Forbidden: the subnet already exists",
         "subnets | ["
             + OPEN
-            + ", {id: own, cidrBlock: 10.1.0.0/24, availabilityZone: a, isPublic: true}] | subnets[own]: Forbidden: the subnet exists",
+            + ", {id: own, cidrBlock: 10.1.0.0/24, availabilityZone: a, isPublic: true}] | subnets[own]: Forbidden: the subnet already exists",
         "vpc.secondaryCidrBlocks | [] | subnets[own].cidrBlock: Forbidden: 10.1.0.0/24 is outside",
         "vpc.cidrBlock | 10.0.0.0/17 | vpc.cidrBlock: Forbidden: the VPC was created with",
         "vpc.availabilityZoneUsageLimit | 2 | vpc.availabilityZoneUsageLimit: Forbidden"

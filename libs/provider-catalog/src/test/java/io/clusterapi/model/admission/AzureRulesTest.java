@@ -152,7 +152,7 @@ class AzureRulesTest {
                 .warnings())
         .singleElement()
         .asString()
-        .endsWith("set it in " + path);
+        .endsWith("move the annotation to " + path);
     assertThat(create(with(template, "spec.template.spec.sshPublicKey", "c3NoLXJzYSBB")).warnings())
         .singleElement()
         .asString()
@@ -426,10 +426,10 @@ class AzureRulesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "osDisk.managedDisk | {storageAccountType: UltraSSD_LRS} | for data disks only",
+        "osDisk.managedDisk | {storageAccountType: UltraSSD_LRS} | Data disks can also use",
         "osDisk.managedDisk | {storageAccountType: Gold} | Premium_LRS",
-        "dataDisks | [{nameSuffix: a, diskSizeGB: 8, cachingType: ReadOnly, managedDisk: {storageAccountType: UltraSSD_LRS}}] | set None",
-        "diagnostics.boot | {storageAccountType: UserManaged} | set userManaged",
+        "dataDisks | [{nameSuffix: a, diskSizeGB: 8, cachingType: ReadOnly, managedDisk: {storageAccountType: UltraSSD_LRS}}] | set cachingType to None",
+        "diagnostics.boot | {storageAccountType: UserManaged} | specify your account in userManaged",
         "diagnostics.boot | {storageAccountType: Disabled, userManaged: {storageAccountURI: 'https://a.example'}} | has no effect",
         "securityProfile | {uefiSettings: {vTpmEnabled: true}} | TrustedLaunch",
         "securityProfile | {securityType: ConfidentialVM} | TrustedLaunch",

@@ -69,7 +69,8 @@ class ClusterAndMachineRulesTest {
     assertThat(refusals(cluster, valid("Cluster")))
         .containsExactly("spec.topology: Forbidden: cannot be removed once set");
     assertThat(refusals(valid("Cluster"), cluster))
-        .containsExactly("spec.topology: Forbidden: cannot be set on an existing Cluster");
+        .containsExactly(
+            "spec.topology: Forbidden: cannot be added to a Cluster that was created without a topology");
   }
 
   @Test

@@ -225,8 +225,8 @@ class ControlPlaneRulesTest {
     assertThat(refusals(valid(kind), changed))
         .containsExactly(
             "spec.template.spec.kubeadmConfigSpec.initConfiguration.nodeRegistration.name:"
-                + " Forbidden: templates are immutable; create a new one under another name and"
-                + " refer to that");
+                + " Forbidden: templates are immutable; create a new template with a different name and"
+                + " reference it instead");
     assertThat(refusals(valid(kind), with(kind, "metadata.labels", "{a: b}"))).isEmpty();
   }
 
@@ -245,7 +245,7 @@ class ControlPlaneRulesTest {
         "files | [{path: /a, content: b}, {path: /a, content: c}] | files[1].path: Duplicate value: \"/a\"",
         "files | [{path: /a, contentFrom: {secret: {name: s}}}] | files[0].contentFrom.secret.key: Required value",
         "users | [{name: u, passwd: x, passwdFrom: {secret: {name: s, key: k}}}] | users[0]: Forbidden: only one of passwd and passwdFrom",
-        "ignition | {containerLinuxConfig: {strict: true}} | ignition: Forbidden: needs format: ignition",
+        "ignition | {containerLinuxConfig: {strict: true}} | ignition: Forbidden: requires format: ignition",
         "diskSetup | {partitions: [{device: /dev/sdb}]} | diskSetup.partitions[0]: Forbidden: exactly one of layout and diskLayout must be set, found neither",
         "diskSetup | {partitions: [{device: /dev/sdb, diskLayout: [{percentage: 60}, {percentage: 50}]}]} | diskSetup.partitions[0].diskLayout: Invalid value",
         "diskSetup | {partitions: [{device: /dev/sdb, diskLayout: [{percentage: 60, partitionType: Solaris}]}]} | diskSetup.partitions[0].diskLayout[0].partitionType: Invalid value: \"Solaris\"",

@@ -34,7 +34,7 @@ class CredentialRulesTest {
           """
       Trust      | clusterName: a, targets: [EtcdCA]                      | spec.targets
       Trust      | clusterName: b, targets: [ClusterCA]                   | spec.clusterName
-      Switch     | clusterName: a, targets: [ClusterCA], advanceTo: Trust | set Undo
+      Switch     | clusterName: a, targets: [ClusterCA], advanceTo: Trust | set this field to Undo
       Retire     | clusterName: a, targets: [ClusterCA], advanceTo: Undo  | the old keys have been erased
       SwitchBack | clusterName: a, targets: [ClusterCA], advanceTo: Retire | must remain Undo
       """)

@@ -23,21 +23,21 @@ class EksRulesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "spec.eksClusterName | a/b | must be letters",
+        "spec.eksClusterName | a/b | must contain only letters",
         "spec.oidcIdentityProviderConfig | {identityProviderConfigName: a, clientId: b, issuerUrl: 'http://c'} | must begin with https://",
         "spec.oidcIdentityProviderConfig | {identityProviderConfigName: a, issuerUrl: 'https://c'} | clientId",
         "spec.network.vpc.availabilityZoneUsageLimit | 1 | at least 2 zones",
         "spec.network.vpc.ipv6 | {} | must list its add-ons",
         "spec.endpointAccess.public | false | nobody could reach",
         "spec.accessConfig.bootstrapClusterCreatorAdminPermissions | false | would lock the provider out",
-        "spec.accessEntries | [{principalARN: 'arn:aws:iam::123456789012:role/a'}] | found config_map",
+        "spec.accessEntries | [{principalARN: 'arn:aws:iam::123456789012:role/a'}] | but it is config_map",
         "spec.podIdentityAssociations | [{serviceAccountName: a, roleARN: 'arn:aws:iam::123456789012:user/a'}] | [0].roleARN",
         "spec.podIdentityAssociations | [{serviceAccountName: a, roleARN: 'arn:aws:iam::123456789012:role/a', targetRoleARN: b}] | [0].targetRoleARN",
         "spec.podIdentityAssociations | [{serviceAccountName: A_b, roleARN: 'arn:aws:iam::123456789012:role/a'}] | [0].serviceAccountName",
         "spec.podIdentityAssociations | [{serviceAccountName: a, serviceAccountNamespace: a.b, roleARN: 'arn:aws:iam::123456789012:role/a'}] | [0].serviceAccountNamespace",
         "spec.podIdentityAssociations | [{serviceAccountName: a, roleARN: 'arn:aws:iam::123456789012:role/a'}, {serviceAccountName: a, serviceAccountNamespace: default, roleARN: 'arn:aws:iam::123456789012:role/b'}] | only one IAM role",
         "spec.controlPlaneScalingConfig.tier | xl | tier-xl",
-        "spec.addons | [{name: coredns, version: v1}, {name: coredns, version: v2}] | listed once"
+        "spec.addons | [{name: coredns, version: v1}, {name: coredns, version: v2}] | must be unique in the list"
       })
   void aWrongFieldIsRefused(String path, String value, String message) {
     assertThat(Objects.refusals(Objects.with(PLANE, path, value)))
@@ -90,7 +90,7 @@ class EksRulesTest {
     assertThat(Objects.refusals(stored, Objects.valid(PLANE)))
         .singleElement()
         .asString()
-        .contains("cannot change the authentication mode back from api");
+        .contains("the authentication mode is already api, and EKS allows changes only");
   }
 
   @ParameterizedTest
@@ -99,7 +99,7 @@ class EksRulesTest {
       value = {
         "AWSManagedMachinePool | spec.scaling | {minSize: 3, maxSize: 2} | must be at most maxSize, which is 2",
         "AWSManagedMachinePool | spec.updateConfig | {} | must have exactly one of maxUnavailable",
-        "AWSManagedMachinePool | spec.awsLaunchTemplate | {instanceType: m5.large} | cannot be set with awsLaunchTemplate",
+        "AWSManagedMachinePool | spec.awsLaunchTemplate | {instanceType: m5.large} | cannot be set together with awsLaunchTemplate",
         "AWSManagedMachinePool | spec.amiType | CUSTOM | spec.awsLaunchTemplate.ami.id",
         "AWSFargateProfile | spec.selectors | [{labels: {a: b}}] | spec.selectors[0].namespace"
       })
@@ -177,7 +177,7 @@ class EksRulesTest {
     assertThat(Objects.refusals(Objects.valid(kind), with))
         .singleElement()
         .asString()
-        .contains(path, "cannot be added later");
+        .contains(path, "cannot be added after this object is created");
   }
 
   @ParameterizedTest

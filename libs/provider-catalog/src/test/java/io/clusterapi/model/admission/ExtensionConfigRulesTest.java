@@ -21,7 +21,7 @@ class ExtensionConfigRulesTest {
         "spec.clientConfig.service.path | other | must begin with /",
         "spec.clientConfig.service.port | 70000 | from 1 to 65535",
         "spec.namespaceSelector | {matchExpressions: [{key: a, operator: Near}]} | operator",
-        "metadata.name | a.b | becomes the suffix of its handlers' names",
+        "metadata.name | a.b | becomes the suffix of the extension's handler names",
         "metadata.annotations | {runtime.cluster.x-k8s.io/inject-ca-from-secret: ca} | NAMESPACE/NAME",
       })
   void aMistakeIsRefusedWithItsField(String field, String value, String refusal) {

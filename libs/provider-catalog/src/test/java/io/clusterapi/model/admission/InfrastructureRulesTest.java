@@ -90,7 +90,7 @@ class InfrastructureRulesTest {
     stored = with(stored, "spec.network.vpc.id", "vpc-1");
 
     assertThat(refusals(stored, with(stored, "spec." + field, value)))
-        .filteredOn(error -> !error.contains("ipv6 needs"))
+        .filteredOn(error -> !error.contains("ipv6 requires"))
         .singleElement()
         .asString()
         .startsWith("spec." + field + ": Invalid value: ")
@@ -115,8 +115,8 @@ class InfrastructureRulesTest {
                 with(
                     "AWSCluster", "spec.controlPlaneLoadBalancer", "{loadBalancerType: disabled}")))
         .contains(
-            "spec.controlPlaneLoadBalancer.loadBalancerType: Forbidden: cannot change between"
-                + " disabled and another type");
+            "spec.controlPlaneLoadBalancer.loadBalancerType: Forbidden: cannot be changed to or"
+                + " from disabled after the AWSCluster is created");
   }
 
   @Test
@@ -262,8 +262,8 @@ class InfrastructureRulesTest {
 
     assertThat(refusals(with(kind, "spec.template.spec.providerID", "aws:///a/i-1")))
         .containsExactly(
-            "spec.template.spec.providerID: Forbidden: cannot be set in a template: it belongs to"
-                + " one instance");
+            "spec.template.spec.providerID: Forbidden: cannot be set in a template: the value is"
+                + " specific to one instance");
     assertThat(refusals(valid(kind), with(kind, "spec.template.spec.instanceType", "m5.xlarge")))
         .singleElement()
         .asString()
@@ -296,7 +296,7 @@ class InfrastructureRulesTest {
                         "field is immutable; delete the identity and create it again"));
     assertThat(refusals(with("AWSClusterRoleIdentity", "spec.sourceIdentityRef", null)))
         .containsExactly(
-            "spec.sourceIdentityRef: Required value: must refer to the identity that assumes the role");
+            "spec.sourceIdentityRef: Required value: must refer to the identity whose credentials are used to assume this role");
     assertThat(
             refusals(
                 valid("AWSClusterStaticIdentity"),

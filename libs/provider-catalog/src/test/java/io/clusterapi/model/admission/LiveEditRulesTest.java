@@ -21,7 +21,7 @@ class LiveEditRulesTest {
   @ValueSource(strings = {"{host: other, port: 6443}", "{host: api, port: 443}"})
   void anEndpointThatWouldCutTheClusterOffIsRejected(String endpoint) {
     assertThatThrownBy(() -> edit(running(), ENDPOINT, endpoint))
-        .hasMessageContainingAll(ENDPOINT, "the cluster uses api:6443");
+        .hasMessageContainingAll(ENDPOINT, "the cluster uses the endpoint api:6443");
   }
 
   @ParameterizedTest

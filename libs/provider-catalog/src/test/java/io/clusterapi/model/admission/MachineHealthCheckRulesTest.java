@@ -56,12 +56,12 @@ class MachineHealthCheckRulesTest {
         "selector: {matchLabels: {cluster.x-k8s.io/cluster-name: d}} | same as spec.clusterName",
         "checks: {nodeStartupTimeoutSeconds: 29} | must be at least 30, or 0 for no limit",
         "remediation: {triggerIf: {unhealthyLessThanOrEqualTo: many}} | or a percentage",
-        "remediation: {triggerIf: {unhealthyInRange: '[5-3]'}} | must not be greater than the"
-            + " second",
+        "remediation: {triggerIf: {unhealthyInRange: '[5-3]'}} | must not be greater than its"
+            + " end",
         "remediation: {triggerIf: {unhealthyInRange: 3-5}} |"
             + " spec.remediation.triggerIf.unhealthyInRange",
         "checks: {unhealthyMachineConditions: [{type: Ready, status: 'False', timeoutSeconds: 1}]}"
-            + " | does not depend on this check"
+            + " | derived from this health check"
       })
   void whatCannotWorkIsRefused(String field, String why) {
     String selector = field.startsWith("selector") ? "" : ", selector: {matchLabels: {a: b}}";

@@ -173,7 +173,7 @@ class MachineOwnerRulesTest {
         "{{ .machineSet.name | upper }}-{{ .random }} ; is not supported",
         "{{ .node.name }}-{{ .random }} ; is not supported",
         "{{ .random ; braces are not closed",
-        "UPPER-{{ .random }} ; names generated from it must consist of lower case"
+        "UPPER-{{ .random }} ; names generated from this template must consist of lower case"
       })
   void namesOfMachinesMustBeUniqueAndValid(String template, String error) {
     ObjectNode object =

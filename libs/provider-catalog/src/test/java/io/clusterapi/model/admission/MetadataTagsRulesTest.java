@@ -20,7 +20,7 @@ class MetadataTagsRulesTest {
     valid = Objects.with(valid, spec + ".instanceType", "m5.large");
     ObjectNode disabled = Objects.create(Objects.with(valid, path, "disabled")).object();
     ObjectNode enabled = Objects.with(disabled, path, "enabled");
-    String refusal = path + ": Forbidden: EC2 cannot launch instances while this is enabled";
+    String refusal = path + ": Forbidden: EC2 cannot launch instances while this field is enabled";
 
     assertThat(Objects.refusals(enabled)).singleElement().asString().startsWith(refusal);
     assertThat(Objects.refusals(disabled, enabled)).anyMatch(line -> line.startsWith(refusal));

@@ -70,7 +70,7 @@ class RemedyValuesTest {
           AWSMachine           | spec.instanceMetadataOptions.instanceMetadataTags | enabled | set it to (\\w+) |
           AzureClusterIdentity | spec.type | UserAssignedIdentityCredential | use (\\w+) |
           AzureClusterIdentity | spec.type | UserAssignedIdentityCredential | or (\\w+) |
-          KubeadmConfig        | spec.ignition | {containerLinuxConfig: {strict: true}} | needs format: (\\w+) | spec.format
+          KubeadmConfig        | spec.ignition | {containerLinuxConfig: {strict: true}} | requires format: (\\w+) | spec.format
           AWSCluster           | spec.controlPlaneLoadBalancer | {loadBalancerType: classic, additionalListeners: [{port: 80}]} | needs loadBalancerType (\\w+) | spec.controlPlaneLoadBalancer.loadBalancerType
           AWSCluster           | spec.controlPlaneLoadBalancer.loadBalancerType | alb | set it to (\\w+) |
           AWSCluster           | spec.network.vpc.availabilityZoneSelection | Random | use (\\w+) |

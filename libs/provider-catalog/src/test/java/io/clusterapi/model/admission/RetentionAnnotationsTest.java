@@ -20,11 +20,11 @@ AWSCluster | aws.cluster.x-k8s.io/external-resource-gc | false |
 AWSCluster | aws.cluster.x-k8s.io/external-resource-tasks-gc | load-balancer,target-group |
 AWSManagedControlPlane | aws.cluster.x-k8s.io/external-resource-gc | false |
 AWSManagedControlPlane | aws.cluster.x-k8s.io/external-resource-gc | off | is neither true nor false
-AWSCluster | aws.cluster.x-k8s.io/external-resource-tasks-gc | loadbalancer | has an unknown task
-AWSCluster | aws.cluster.x-k8s.io/external-resources-gc | false | is unknown
-Cluster | aws.cluster.x-k8s.io/external-resource-gc | false | set it on the AWSCluster
+AWSCluster | aws.cluster.x-k8s.io/external-resource-tasks-gc | loadbalancer | lists an unknown cleanup task
+AWSCluster | aws.cluster.x-k8s.io/external-resources-gc | false | is not a known annotation
+Cluster | aws.cluster.x-k8s.io/external-resource-gc | false | set the annotation on the AWSCluster
 AWSManagedCluster | aws.cluster.x-k8s.io/external-resource-gc | false | on the control plane
-AzureCluster | serviceoperator.azure.com/reconcile-policy | detach-on-delete | create it before the cluster
+AzureCluster | serviceoperator.azure.com/reconcile-policy | detach-on-delete | create it in Azure yourself before you create the cluster
 AzureCluster | serviceoperator.azure.com/reconcile-policy | manage |
 VSphereMachine | delete.check.vmoperator.vmware.com/backup | pending | pre-terminate
 """)

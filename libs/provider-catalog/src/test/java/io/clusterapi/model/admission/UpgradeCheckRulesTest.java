@@ -51,7 +51,7 @@ class UpgradeCheckRulesTest {
     assertThatThrownBy(() -> admit(Cluster.class, "budget", "paused: true", null))
         .hasMessageContaining("waive-preflight");
     assertThatThrownBy(() -> admit(UpgradeCheck.class, "all", "clusterName: a", null))
-        .hasMessageContaining("annotate the Cluster");
+        .hasMessageContaining("set the annotation on the Cluster");
   }
 
   private static ObjectNode admit(

@@ -47,7 +47,7 @@ class VSphereRulesTest {
       delimiter = '|',
       value = {
         "InClusterIPPool | spec.addresses | [10.0.0.9-10.0.0.1] | spec.addresses[0]: Invalid value",
-        "InClusterIPPool | spec.addresses | [10.0.0.5, 10.0.1.5] | must be in the network 10.0.0.0/24",
+        "InClusterIPPool | spec.addresses | [10.0.0.5, 10.0.1.5] | must be within 10.0.0.0/24",
         "InClusterIPPool | spec.prefix | 33 | must be from 0 to 32",
         "GlobalInClusterIPPool | spec.gateway | 10.0.0.1 | must be an IPv6 address",
         "GlobalInClusterIPPool | spec.excludedAddresses | [none] | spec.excludedAddresses[0]: Invalid value",

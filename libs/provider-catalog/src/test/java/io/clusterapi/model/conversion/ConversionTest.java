@@ -366,13 +366,13 @@ class ConversionTest {
   void fieldsOfTheStoredVersionAreRefusedInTheOlderOne() {
     refused(
         "{kind: MachineDeployment, spec: {rollout: {after: x}}}",
-        "spec.rollout.after: unknown field in v1beta1; it exists in v1beta2, and in this version the field is spec.rolloutAfter");
+        "spec.rollout.after: unknown field in v1beta1; the field exists in v1beta2, and in this version the field is spec.rolloutAfter");
     refused(
         "{kind: Machine, spec: {minReadySeconds: 3}}",
-        "spec.minReadySeconds: unknown field in v1beta1; it exists in v1beta2: use apiVersion v1beta2");
+        "spec.minReadySeconds: unknown field in v1beta1; the field exists in v1beta2: use apiVersion v1beta2");
     refused(
         "{kind: Cluster, spec: {infrastructureRef: {apiGroup: x, kind: K, name: n}}}",
-        "spec.infrastructureRef.apiGroup: unknown field in v1beta1; it exists in v1beta2, and in this version it is part of spec.infrastructureRef.apiVersion");
+        "spec.infrastructureRef.apiGroup: unknown field in v1beta1; the field exists in v1beta2, and in this version it is part of spec.infrastructureRef.apiVersion");
   }
 
   @Test
@@ -416,7 +416,7 @@ class ConversionTest {
     assertThatThrownBy(() -> Conversion.toStorage(yaml(domain.formatted(true))))
         .isInstanceOf(ConversionRefused.class)
         .hasMessage(
-            "spec.zone.autoConfigure: the provider does not create tags: attach the tag of this name and category in vCenter and leave the field out");
+            "spec.zone.autoConfigure: the provider does not create tags: leave this field out, and in vCenter create and attach the tag that the fields name and tagCategory specify");
     assertThat(Conversion.toStorage(yaml(domain.formatted(false))).at("/spec/zone").toString())
         .isEqualTo("{\"name\":\"z\"}");
   }

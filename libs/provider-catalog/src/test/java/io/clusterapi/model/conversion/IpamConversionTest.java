@@ -44,8 +44,8 @@ class IpamConversionTest {
         "InClusterIPPool | start: 10.0.0.5, end: '::ff:0:0' | end: results in an empty range",
         "InClusterIPPool | start: [a] | start: must be an IPv4 or IPv6 address",
         "InClusterIPPool | subnet: 10.0.0.0/24, addresses: a | addresses: must be a list",
-        "InClusterIPPool | excludedAddresses: [10.0.0.1] | excludedAddresses: unknown field in v1alpha1; it exists in v1alpha2",
-        "IPAddressClaim | clusterName: a | clusterName: unknown field in v1alpha1; it exists in v1beta2"
+        "InClusterIPPool | excludedAddresses: [10.0.0.1] | excludedAddresses: unknown field in v1alpha1; the field exists in v1alpha2",
+        "IPAddressClaim | clusterName: a | clusterName: unknown field in v1alpha1; the field exists in v1beta2"
       })
   void aWrongValueIsRefusedByItsField(String kind, String spec, String error) {
     assertThatThrownBy(() -> Conversion.toStorage(object("v1alpha1", kind, spec)))

@@ -83,7 +83,7 @@ class TranslationTest {
         "storage: {files: [SECRET]} | storage.files[0] must be an object",
         "storage: {files: [{path: /a, contents: {local: a}}]} | storage.files[0].contents.local is not supported",
         "storage: {files: [{path: /a, contents: {remote: {url: 'ftp://SECRET'}}}]} | storage.files[0].contents.remote.url must be a URL",
-        "storage: {files: [{path: /a, filesystem: oem}]} | storage.files[0].filesystem must be root in Ignition 3",
+        "storage: {files: [{path: /a, filesystem: oem}]} | storage.files[0].filesystem must be \"root\" in Ignition 3",
         "storage: {files: [{path: /a}], links: [{path: /a, target: /b}]} | storage.links[0].path appears in storage.files too",
         "storage: {disks: [{device: /d, partitions: [{size: 1GiB}]}]} | storage.disks[0].partitions[0] needs a number or a label",
         "storage: {filesystems: [{mount: {device: /d, format: zfs}}]} | storage.filesystems[0].mount.format must be one of",

@@ -42,7 +42,7 @@ class EndOfLifeDatesTest {
   @CsvSource({
     "1.39,write MINOR=DATE",
     "1.39.1=2028-06-28,write MINOR=DATE",
-    "1.39=2028-02-30,an existing date",
+    "1.39=2028-02-30,a valid calendar date",
     "gke/1.39=2028-06-28,the managed services are"
   })
   void anInvalidEntryIsRejectedWithItsFix(String entry, String fix) {

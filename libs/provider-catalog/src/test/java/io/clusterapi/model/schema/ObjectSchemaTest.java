@@ -58,7 +58,7 @@ class ObjectSchemaTest {
         "{name: a, when: today} | when: Invalid value: \"today\": must be an RFC 3339 time, such as 2026-01-31T12:00:00Z",
         "{name: a, key: '%'} | key: Invalid value: must be base64",
         "{name: a, many: 1.5} | many: Invalid value: 1.5: must be an integer or a string, found a number",
-        "{name: a, nested: {}} | nested: Invalid value: {}: must set at least 1 field; leave it out instead",
+        "{name: a, nested: {}} | nested: Invalid value: {}: must set at least 1 field, or be left out",
         "{name: a, nested: []} | nested: Invalid value: []: must be an object, found a list",
         "{name: a, list: []} | list: Invalid value: []: must have at least 1 items, or be left out",
         "{name: a, list: [{id: a}, {id: b}, {id: c}]} | list: Too many: 3: must have at most 2 items",

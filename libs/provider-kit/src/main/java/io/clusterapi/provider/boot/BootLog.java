@@ -108,7 +108,8 @@ public final class BootLog {
       if (line.contains(JINJA)) {
         // The warning may quote the user data.
         return Optional.of(
-            new BootFailure("cloud-init's rendering of the Jinja in the user data", List.of()));
+            new BootFailure(
+                "cloud-init's rendering of the Jinja template in the user data", List.of()));
       }
       if (UNREADABLE.matcher(line).find()) {
         // That failure came first, and the next lines quote the user data.

@@ -64,8 +64,9 @@ final class Answers implements AutoCloseable {
       return () ->
           List.of(
               question.unknown(
-                  "A check makes at most %d cloud queries".formatted(MAX_READS),
-                  "Check fewer groups of machines at a time"));
+                  "Not checked, because the limit of %d cloud queries for one check was reached"
+                      .formatted(MAX_READS),
+                  "Check a manifest with fewer MachineDeployments or MachinePools"));
     }
     @SuppressWarnings("unchecked") // equal keys have answers of one type
     CompletableFuture<A> answer =
@@ -82,7 +83,8 @@ final class Answers implements AutoCloseable {
                 ? Complaints.of(question, site, failure, mayRefuse, rightsRemedy)
                 : broken(question, e.getCause()));
       } catch (TimeoutException e) {
-        return List.of(question.inconclusive("Not checked. The cloud did not answer in time"));
+        return List.of(
+            question.inconclusive("Not checked, because the cloud did not answer in time"));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return List.of(question.inconclusive("The provider is stopping"));
@@ -93,11 +95,11 @@ final class Answers implements AutoCloseable {
   /** Leaves out the failure's message, which may quote a Secret of the request. */
   static Finding broken(Question question, Throwable failure) {
     LOG.errorf(
-        "a check failed (fault ID %s) with %s at %s",
+        "a check of a cluster's cloud settings hit an internal error (fault ID %s): %s at %s",
         ProductFault.id(failure), failure.getClass().getName(), List.of(failure.getStackTrace()));
     return question.unknown(
         "The check itself failed: " + ProductFault.cause(failure),
-        "Report this with the provider's log");
+        "Report this bug, and include the provider's log");
   }
 
   @Override

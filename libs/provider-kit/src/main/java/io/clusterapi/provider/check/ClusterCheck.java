@@ -206,7 +206,7 @@ public final class ClusterCheck {
                     Subjects.ZONE,
                     "Expected one of the cluster's failure domains %s, found %s"
                         .formatted(allowed.get(), domain),
-                    "Name one of them, or leave the field out"));
+                    "Specify one of the cluster's failure domains, or omit the failure domain"));
       }
     }
   }
@@ -229,7 +229,9 @@ public final class ClusterCheck {
   private static Finding missing(FieldRef reference, String kind, String name) {
     return reference.failed(
         Subjects.MANIFEST,
-        "Expected %s %s, but the cluster's provider has no such object".formatted(kind, name),
+        ("The referenced %s %s does not exist, or is not an object of the cluster's"
+                + " infrastructure provider")
+            .formatted(kind, name),
         "Add the object, or correct the reference");
   }
 
@@ -265,6 +267,6 @@ public final class ClusterCheck {
                     + (policy.features().contains(CheckRules.FEATURE)
                         ? " --features " + CheckRules.FEATURE
                         : ""))
-        .orElse("Allow the credentials to read this");
+        .orElse("Give the credentials permission to read this resource");
   }
 }

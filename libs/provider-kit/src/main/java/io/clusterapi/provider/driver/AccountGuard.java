@@ -155,7 +155,8 @@ public final class AccountGuard {
         new CloudFailure(
             Category.UNKNOWN_OUTCOME,
             "",
-            "The credentials or the endpoint changed between two calls. The provider verifies the account before it tries again",
+            "The cloud credentials or the cloud endpoint changed during this operation."
+                + " The provider will verify the cloud account before it tries again",
             Optional.empty()),
         null);
   }

@@ -87,7 +87,7 @@ final class AccountVerdicts {
                   failure ->
                       OperationFailure.transientProblem(
                           PartGraph.AWAITING_READS,
-                          "Waiting for the database, to verify the cloud account",
+                          "Waiting for the database, which the provider needs to verify the cloud account",
                           failure))
               .flatMap(
                   snapshot -> {

@@ -150,7 +150,8 @@ public final class AccountVerifier {
   }
 
   private static String describe(AccountEvidence evidence, AccountIdentity found) {
-    return "With %s, the provider reaches %s, which shows none of the cluster's resources%s"
+    return ("The credentials of %s may be for the wrong account: they give access to %s, where the"
+            + " provider finds none of the cluster's resources%s")
         .formatted(
             found.origin().words(),
             found.name(),
@@ -161,9 +162,9 @@ public final class AccountVerifier {
   }
 
   static String advise(AccountEvidence evidence, AccountIdentity found) {
-    return ("%s. Nothing is created or deleted until you correct the credentials or the endpoint. Only"
-            + " if the resources are permanently lost, annotate the infrastructure cluster"
-            + " with %s=%s")
+    return ("%s. Nothing is created or deleted until you correct the credentials or the endpoint."
+            + " If the resources are permanently lost, and only then, accept this account by"
+            + " annotating the infrastructure cluster with %s=%s")
         .formatted(describe(evidence, found), ACCEPT, found.code());
   }
 }

@@ -60,7 +60,8 @@ final class BlockedDeletions {
             .limit(MOST_NAMED)
             .collect(Collectors.joining(". "));
     return blockers.size() > MOST_NAMED
-        ? "%s. It has %d more users".formatted(named, blockers.size() - MOST_NAMED)
+        ? "%s. The resource is also used by %d more resources"
+            .formatted(named, blockers.size() - MOST_NAMED)
         : named;
   }
 }

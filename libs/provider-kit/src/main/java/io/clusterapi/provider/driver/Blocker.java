@@ -9,6 +9,7 @@ package io.clusterapi.provider.driver;
  */
 public record Blocker(String resource, String creator, String removal) {
   String describe() {
-    return "It is used by %s, probably created by %s: %s".formatted(resource, creator, removal);
+    return "The resource is used by %s, which was probably created by %s: %s"
+        .formatted(resource, creator, removal);
   }
 }

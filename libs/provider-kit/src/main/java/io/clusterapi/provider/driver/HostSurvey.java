@@ -50,11 +50,13 @@ public final class HostSurvey {
             .filter(spec -> spec.observed() && !spec.replaceable())
             .findFirst()
             .orElseThrow(
-                () -> new Refused("the backup lacks the cluster's network. Use a newer backup"));
+                () ->
+                    new Refused(
+                        "the backup does not contain the cluster's network. Use a newer backup"));
     require(host, first);
     if (!parts.get(host.key()).id().equalsIgnoreCase(id)) {
       throw new Refused(
-          "%s has the same ownership tag. Remove the duplicate"
+          "another instance, %s, has the same ownership tag. Remove the duplicate instance"
               .formatted(parts.get(host.key()).id()));
     }
     for (PartSpec spec : desired.apply(new Parts(parts)).parts()) {
@@ -74,8 +76,8 @@ public final class HostSurvey {
             .orElseThrow(
                 () ->
                     new Refused(
-                        ("the cluster's account lacks the cloud resource %s, which the backup's"
-                                + " template needs. Use a newer backup")
+                        ("the machine template in the backup needs the cloud resource %s, which does not exist in"
+                                + " the cluster's cloud account. The backup may be out of date. Use a newer backup")
                             .formatted(spec.key())));
     PartWatchRequest request =
         new PartWatchRequest(

@@ -99,7 +99,8 @@ public final class PartOperations implements OperationHandler {
             .failure(
                 OperationFailure.terminal(
                     "Superseded",
-                    "A later operation on cloud resource " + request.key() + " has begun"));
+                    "This operation was superseded by a later operation on cloud resource "
+                        + request.key()));
       case BUSY:
         return Uni.createFrom()
             .failure(
@@ -197,7 +198,8 @@ public final class PartOperations implements OperationHandler {
     if (!wait.isZero()) {
       throw OperationFailure.throttled(
           PartGraph.AWAITING_READS,
-          "The update of %s waits until the cloud shows its last change".formatted(part.key()),
+          "Waiting for the cloud to report the previous change to %s before updating it again"
+              .formatted(part.key()),
           wait);
     }
     return dispatch(driver, part, address)
@@ -302,7 +304,8 @@ public final class PartOperations implements OperationHandler {
   private static OperationFailure stillLookingUp(PartTry part) {
     return OperationFailure.throttled(
         PartGraph.OUTCOME_UNKNOWN,
-        "An earlier attempt to create %s ended without an answer: looking it up before trying again"
+        ("An earlier attempt to create %s got no response: the provider checks whether the"
+                + " resource exists before trying again")
             .formatted(part.key()),
         LOOK_AGAIN);
   }
@@ -338,7 +341,7 @@ public final class PartOperations implements OperationHandler {
                       .failure(
                           OperationFailure.throttled(
                               PartGraph.OUTCOME_UNKNOWN,
-                              "%s may still appear, since the call that creates it ended without an answer"
+                              "%s may still appear in the cloud, because the call to create it got no response"
                                   .formatted(part.key()),
                               LOOK_AGAIN))
                   : Uni.createFrom().item(PartOutcome.gone());
@@ -366,7 +369,8 @@ public final class PartOperations implements OperationHandler {
   private static OperationFailure notKnownYet(PartTry part, String id) {
     return OperationFailure.throttled(
         PartGraph.AWAITING_READS,
-        "The cloud does not show %s %s. Its answers may lag, so the provider will ask again"
+        ("The cloud does not show the resource %s with ID %s."
+                + " The cloud's responses may be stale, so the provider will check again")
             .formatted(part.key(), id),
         LOOK_AGAIN);
   }

@@ -117,10 +117,10 @@ public final class PartSurvey {
     } else if (!inheritance.mayBeMade(spec.kind())) {
       problems.add(
           spec.adopted()
-              ? "uses %s, which the cloud does not show.\nCheck the target's credentials."
+              ? "uses %s, which was not found in the cloud.\nCheck the credentials of the target management plane."
                   .formatted(spec.key())
-              : ("would create %s: cluster %s has no such cloud resource that matches the"
-                      + " spec.\nLet upstream repair the cluster.")
+              : ("would create %s: cluster %s has no such cloud resource that matches the spec.\nWait"
+                      + " until upstream Cluster API has repaired the cluster.")
                   .formatted(spec.key(), upstreamObject.owner().cluster()));
     }
   }
@@ -130,7 +130,8 @@ public final class PartSurvey {
         .filter(spec -> parts.containsKey(spec.key()))
         .forEach(spec -> add(spec, resources.get(spec.key())));
     if (!desired.complete()) {
-      problems.add("has cloud resources that are not ready.\nLet upstream finish them.");
+      problems.add(
+          "has cloud resources that are not ready.\nWait until upstream Cluster API has finished creating them.");
       return;
     }
     desired.parts().stream()

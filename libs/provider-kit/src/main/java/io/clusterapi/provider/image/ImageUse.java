@@ -101,14 +101,16 @@ public record ImageUse(
 
   private String describeObstacle() {
     if (listing.map(ImageListing::failure).isPresent()) {
-      return "The cluster's images are pinned, and the provider cannot list %s: %s"
+      return ("The cluster uses images that a RolloutPolicy pins, but the provider cannot list the"
+              + " images that match %s: %s")
           .formatted(query.label(), listing.get().failure());
     }
     if (isAwaitingPin()) {
-      return "Waiting for the RolloutPolicy to pin one of the images %s; its status.images says why it has none yet"
+      return ("Waiting for the RolloutPolicy to pin one of the images that match %s; see status.images"
+              + " of the RolloutPolicy for the reason")
           .formatted(query.label());
     }
-    return findLoss().orElse("Waiting for the list of the images " + query.label());
+    return findLoss().orElse("Waiting for the list of images that match " + query.label());
   }
 
   private boolean isAwaitingPin() {
@@ -123,7 +125,8 @@ public record ImageUse(
     ImageListing found = answer().get();
     if (!query.pinnable()) {
       return Optional.of(
-              "The image %s does not exist, so no instance can be created from it: name another image in the template"
+              ("The image %s does not exist, so no instance can be created from it: specify another"
+                      + " image in the template")
                   .formatted(query.label()))
           .filter(any -> found.images().isEmpty());
     }
@@ -138,11 +141,12 @@ public record ImageUse(
       return launch
           .filter(found.absent()::contains)
           .map(
-              "The image %s of the pool does not exist, so no instance can be created from it: name another image in the pool"
+              "The image %s of the pool does not exist, so no instance can be created from it: specify another image in the pool"
                   ::formatted);
     }
     return Optional.of(
-            "No image matches %s, so no instance can be created: publish one, or name another image in the template"
+            ("No image matches %s, so no instance can be created: publish one, or specify another"
+                    + " image in the template")
                 .formatted(query.label()))
         .filter(any -> found.images().stream().noneMatch(CloudImage::offered));
   }

@@ -56,7 +56,7 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
             .orElseThrow(
                 () ->
                     new Refused(
-                        "the backup lacks the cluster's infrastructure. Use a newer backup"));
+                        "the backup does not contain the cluster's infrastructure object. Use a newer backup"));
     // As a host that has not joined, it also has the bootstrap data that is left in the cloud.
     HostRequest request =
         new HostRequest(
@@ -89,7 +89,9 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
         return new AdoptedHost<>(machines, host, snapshot).checked();
       }
     }
-    throw new Refused("its group has a template of another provider. Use a newer backup");
+    throw new Refused(
+        "according to the backup, the instance's control plane or worker group uses a machine"
+            + " template of a different infrastructure provider. Use a newer backup");
   }
 
   private AdoptedHost<M, C> checked() {
@@ -101,7 +103,7 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
         .filter(stored -> !stored.getMetadata().getUid().equals(object.getMetadata().getUid()))
         .isPresent()) {
       throw new Refused(
-          "%s %s belongs to another instance. Remove one of the two"
+          "%s %s belongs to another instance. Remove one of the two instances"
               .formatted(object.getKind(), host.name()));
     }
     Optional<Diagnosis> refusal =
@@ -134,7 +136,8 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
     String ofNode = host.node().providerId();
     if (!own.isEmpty() && !ofNode.isEmpty() && !own.equalsIgnoreCase(ofNode)) {
       throw new Refused(
-          "its providerID is %s, but Node %s has a different one. Remove the instance and the Node"
+          ("the instance's providerID is %s, but Node %s has a different providerID."
+                  + " Remove the instance and the Node")
               .formatted(own, host.node().name()));
     }
     String zone =

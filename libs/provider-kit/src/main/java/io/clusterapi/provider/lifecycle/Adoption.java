@@ -109,7 +109,7 @@ public final class Adoption<C extends HasMetadata, T extends HasMetadata>
             next,
             Note.of(
                 LifecycleReason.AdoptedByCluster,
-                "Cluster %s refers to it as its %s",
+                "Cluster %s refers to this object as its %s",
                 snapshot.cluster(),
                 controlPlane ? "control plane" : "infrastructure")));
   }
@@ -133,7 +133,7 @@ public final class Adoption<C extends HasMetadata, T extends HasMetadata>
                 template,
                 Note.of(
                     LifecycleReason.ClusterDeleted,
-                    "It belonged to Cluster %s",
+                    "This object belonged to Cluster %s",
                     snapshot.cluster())));
       }
     }

@@ -27,7 +27,10 @@ public record Capacity(int cpus, long memoryMiB, int gpus, String architecture) 
   /** The reason for the change of a template that gets this capacity. */
   Note note() {
     return Note.of(
-        LifecycleReason.CapacityKnown, "Its machines have %d CPUs and %d MiB", cpus, memoryMiB);
+        LifecycleReason.CapacityKnown,
+        "Machines created from this template have %d CPUs and %d MiB of memory",
+        cpus,
+        memoryMiB);
   }
 
   /** As the attributes of a part. */

@@ -67,7 +67,7 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
               object,
               Note.of(
                   LifecycleReason.ClusterDeleted,
-                  "It belonged to Cluster %s",
+                  "This object belonged to Cluster %s",
                   snapshot.cluster())));
     } else {
       cluster.ifPresent(owner -> adopt(scope, owner));
@@ -95,7 +95,7 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
       scope.because(
           Note.of(
               LifecycleReason.AdoptedByCluster,
-              "It refers to Cluster %s",
+              "This object refers to Cluster %s",
               cluster.getMeta().getName()));
     }
   }
@@ -117,7 +117,9 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       scope.because(
-          Note.of(LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
+          Note.of(
+              LifecycleReason.FinalizerAdded,
+              "The provider now manages this object's cloud resources"));
     }
     PartGraph graph = graph(scope, cluster);
     PartPlan plan =
@@ -175,13 +177,14 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
     scope.remember(Parts.NONE);
     Marks.removeFinalizer(object, finalizer());
     scope.because(
-        Note.of(LifecycleReason.FinalizerRemoved, "It has no resources left in the cloud"));
+        Note.of(
+            LifecycleReason.FinalizerRemoved, "This object has no resources left in the cloud"));
   }
 
   private static Obstacle missing(ClusterSnapshot snapshot, boolean failure) {
     return new Obstacle(
         InfraMachineController.WAITING_FOR_CLUSTER_INFRASTRUCTURE,
-        "Waiting for Cluster %s and the object that specifies its account and region"
+        "Waiting for Cluster %s and its infrastructure object, which specifies the cloud account and region"
             .formatted(snapshot.cluster()),
         failure);
   }

@@ -28,9 +28,10 @@ public final class HostPlacement {
 
   /** The warning for a host that is known to be misplaced. The place follows "its host runs". */
   public static String describe(HostRequest request, String place) {
-    return ("spec.failureDomain of Machine %s is %s, but its instance runs %s. The instance is not"
-            + " moved. To replace it, check that the machine template fits the failure domain,"
-            + " and delete the Machine")
+    return ("spec.failureDomain of Machine %s is %s, but its instance runs %s."
+            + " The provider does not move instances."
+            + " To replace the instance, check that the machine template fits the failure domain, and"
+            + " delete the Machine")
         .formatted(request.machine(), request.failureDomain(), place);
   }
 }

@@ -88,7 +88,10 @@ public record HostRequest(
                 .withBlockOwnerDeletion(true)
                 .build());
         return Optional.of(
-            Note.of(LifecycleReason.MachineRequested, "Machine %s refers to it", meta.getName()));
+            Note.of(
+                LifecycleReason.MachineRequested,
+                "Machine %s refers to this object",
+                meta.getName()));
       }
     }
     return Optional.empty();

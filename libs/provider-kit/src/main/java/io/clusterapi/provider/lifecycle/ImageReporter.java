@@ -81,7 +81,7 @@ public final class ImageReporter<C extends HasMetadata> implements ClusterPlanne
             .map(ImageReport.Lookup::message)
             .filter(Objects::nonNull)
             .findFirst()
-            .orElse("The images of its instances, or those on offer, have changed");
+            .orElse("The list of machine images that are in use or available has changed");
     return List.of(new Effect.Update(next, Note.of(LifecycleReason.ImagesListed, "%s", message)));
   }
 }

@@ -210,7 +210,9 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       plan.because(
-          Note.of(LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
+          Note.of(
+              LifecycleReason.FinalizerAdded,
+              "The provider now manages this object's cloud resources"));
     }
     // The lookups begin afterwards, so that they never delay the cluster.
     TemplateCapacities.Plan capacities =
@@ -288,7 +290,9 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
       plan.effect(new Effect.Remember(object, null));
       Marks.removeFinalizer(object, finalizer());
       plan.because(
-          Note.of(LifecycleReason.FinalizerRemoved, "Another program manages its cloud resources"));
+          Note.of(
+              LifecycleReason.FinalizerRemoved,
+              "Another program manages this object's cloud resources"));
       return plan.build();
     }
     Optional<Parts> remembered =
@@ -314,7 +318,8 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
       }
       Marks.removeFinalizer(object, finalizer());
       plan.because(
-          Note.of(LifecycleReason.FinalizerRemoved, "It has no resources left in the cloud"));
+          Note.of(
+              LifecycleReason.FinalizerRemoved, "This object has no resources left in the cloud"));
     } else {
       plan.effect(new Effect.Remember(object, parts.parts()));
       if (!reportMismatch(object, parts.parts(), snapshot)) {

@@ -251,7 +251,8 @@ public abstract class InfraMachineController<
         reportWaiting(
             object,
             WAITING_FOR_MACHINE,
-            "Waiting for machine-svc to report Machine %s; if that Machine does not exist, delete this object"
+            ("Waiting for information about Machine %s from machine-svc; if that Machine does not"
+                    + " exist, delete this object")
                 .formatted(request.get().machine()),
             snapshot);
         return plan.build();
@@ -288,10 +289,9 @@ public abstract class InfraMachineController<
         reportWaiting(
             object,
             HOST_NOT_TAKEN_OVER,
-            ("spec.providerID refers to instance %s, which this management plane has no record of,"
-                    + " and it will not create a duplicate: restore a backup taken with clusterctl"
-                    + " move, take the cluster over with clusterctl move --from-upstream, or"
-                    + " delete the Machine")
+            ("spec.providerID refers to instance %s, which this management plane has no record of."
+                    + " The provider will not create a duplicate: restore a backup taken with clusterctl move,"
+                    + " take the cluster over with clusterctl move --from-upstream, or delete the Machine")
                 .formatted(InfraContract.providerId(object)),
             snapshot);
         return plan.build();
@@ -336,7 +336,9 @@ public abstract class InfraMachineController<
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       plan.because(
-          Note.of(LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
+          Note.of(
+              LifecycleReason.FinalizerAdded,
+              "The provider now manages this object's cloud resources"));
     }
     HostContext<C> unpinned = context(cluster, request, snapshot);
     Optional<ImageUse> image = images.find(object, unpinned, remembered, snapshot);
@@ -391,8 +393,8 @@ public abstract class InfraMachineController<
       reportWaiting(
           object,
           WAITING_FOR_CLUSTER_INFRASTRUCTURE,
-          "The infrastructure cluster, which specifies the account and region of this instance,"
-              + " does not exist: create it again so that the instance can be deleted",
+          "The instance cannot be deleted, because the infrastructure cluster object that"
+              + " specifies its account and region does not exist: create that object again",
           snapshot);
       return plan.build();
     }
@@ -424,7 +426,8 @@ public abstract class InfraMachineController<
     }
     Marks.removeFinalizer(object, finalizer());
     plan.because(
-        Note.of(LifecycleReason.FinalizerRemoved, "It has no resources left in the cloud"));
+        Note.of(
+            LifecycleReason.FinalizerRemoved, "This object has no resources left in the cloud"));
     return plan.build();
   }
 
@@ -436,7 +439,8 @@ public abstract class InfraMachineController<
       reportWaiting(
           object,
           WAITING_FOR_TEMPLATE,
-          "Cannot clone template %s, because it does not exist: apply it".formatted(name),
+          "Cannot clone template %s, because it does not exist: create the template"
+              .formatted(name),
           snapshot);
       return false;
     }

@@ -321,7 +321,9 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     if (!Marks.hasFinalizer(object, finalizer())) {
       Marks.addFinalizer(object, finalizer());
       scope.because(
-          Note.of(LifecycleReason.FinalizerAdded, "The provider now manages its cloud resources"));
+          Note.of(
+              LifecycleReason.FinalizerAdded,
+              "The provider now manages this object's cloud resources"));
     }
     PartGraph graph = graph(scope, cluster.get());
     P marked = scope.memory().asMarked(permitted(scope));
@@ -353,7 +355,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                 group(object, Optional.of(request), plan.parts()).isPresent()
                     ? Optional.empty()
                     : Optional.of(
-                        new Obstacle("Provisioning", "The group is being created", false)));
+                        new Obstacle(
+                            "Provisioning", "The pool's instance group is being created", false)));
   }
 
   private void remove(PlanningScope<P, Parts> scope) {
@@ -363,7 +366,9 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     }
     Optional<Parts> removable = findRemovable(object, scope.memory(), scope.snapshot());
     if (removable.isEmpty()) {
-      String why = "Waiting for the creation of the cluster, which may include this pool";
+      String why =
+          "The pool cannot be deleted until the cloud has created the cluster, because the request"
+              + " to create the cluster may include this pool";
       show(scope, Optional.of(new Obstacle("Deleting", why, false)));
       scope.wakeAfter(Duration.ofSeconds(10));
       return;
@@ -376,8 +381,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
           Optional.of(
               new Obstacle(
                   InfraMachineController.WAITING_FOR_CLUSTER_INFRASTRUCTURE,
-                  "The infrastructure cluster, which specifies the account and region of this"
-                      + " pool, does not exist: create it again so that the pool can be deleted",
+                  "This pool cannot be deleted, because the infrastructure cluster object that specifies"
+                      + " its cloud account and region does not exist. Create that object again",
                   true)));
       return;
     }
@@ -401,7 +406,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     scope.remember(Parts.NONE);
     Marks.removeFinalizer(object, finalizer());
     scope.because(
-        Note.of(LifecycleReason.FinalizerRemoved, "It has no resources left in the cloud"));
+        Note.of(
+            LifecycleReason.FinalizerRemoved, "This object has no resources left in the cloud"));
   }
 
   private void carryOut(PartPlan plan, PlanningScope<?, Parts> scope) {

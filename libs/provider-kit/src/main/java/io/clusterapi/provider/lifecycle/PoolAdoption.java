@@ -111,7 +111,7 @@ public final class PoolAdoption<P extends HasMetadata> implements ClusterPlanner
         next,
         Note.of(
             LifecycleReason.AdoptedByPool,
-            "MachinePool %s refers to it as its infrastructure",
+            "MachinePool %s refers to this object as its infrastructure",
             owner.getName()));
   }
 }

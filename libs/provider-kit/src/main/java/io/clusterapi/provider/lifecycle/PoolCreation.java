@@ -28,8 +28,8 @@ record PoolCreation<P extends HasMetadata, C extends HasMetadata>(InfraPoolContr
         .findFirst()
         .map(
             owner ->
-                ("The pool %s belongs to MachinePool %s. Choose another %s, or delete that"
-                        + " MachinePool and its nodes so that this pool can be created")
+                ("The cloud's pool named %s already belongs to MachinePool %s."
+                        + " Choose another %s, or delete that MachinePool and its nodes so that this pool can be created")
                     .formatted(name.get(), owner.getName(), pools.nameField()));
   }
 

@@ -51,7 +51,7 @@ final class PoolReport {
                 List.of(
                     Act.newBuilder()
                         .setReason(LifecycleReason.InstancesListed.name())
-                        .setMessage("the group has %d instances".formatted(instances.size()))
+                        .setMessage("the pool has %d instances".formatted(instances.size()))
                         .build()))
             .setCapacity(group.map(Group::capacity).orElse(null))
             .setInstances(instances)

@@ -40,7 +40,8 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
   private static final String INSTANCES = "providerIDList";
 
   private static final String OR_ANEW =
-      "delete the earlier resources in the cloud, and set the annotation %s=true"
+      ("delete the leftover resources in the cloud, and set the annotation %s=true on this"
+              + " object to create new ones")
           .formatted(START_ANEW);
 
   /**
@@ -115,9 +116,9 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
   private static Redeclaration withoutRemains(HasMetadata object, String finalizer) {
     return Marks.hasFinalizer(object, finalizer) && !startsAnew(object)
         ? refuse(
-            ("metadata.finalizers has %s, so this object comes from a backup, but this management"
-                    + " plane has no record of its resources and will not create duplicates."
-                    + " Restore a backup taken with clusterctl move instead; or %s")
+            ("metadata.finalizers already contains %s, so this object appears to come from a backup."
+                    + " This management plane has no record of the object's cloud resources, and will not"
+                    + " create duplicates. Restore a backup taken with clusterctl move instead; or %s")
                 .formatted(finalizer, OR_ANEW))
         : begin(Parts.NONE);
   }
@@ -137,7 +138,9 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
                     firstDifference("spec", spec(object), spec(left.object()))
                         .map(
                             field ->
-                                "%s differs from the removed %s, whose resources still exist. To adopt them, declare the earlier value or leave the field out, and change it afterwards; or %s"
+                                ("%s differs from its value in the removed %s, whose cloud resources still exist."
+                                        + " Either adopt those resources by restoring the field's earlier value or omitting the"
+                                        + " field (you can change it after the adoption), or %s")
                                     .formatted(field, earlier, OR_ANEW)));
     if (refusal.isPresent() && hasMadeSomething(parts)) {
       return refuse(refusal.get());
@@ -153,7 +156,7 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
         .because(
             Note.of(
                 LifecycleReason.RemainsAdopted,
-                "It adopts the cloud resources that the removed %s left",
+                "This object adopts the cloud resources that remained after %s was removed",
                 earlier));
     return begin(parts);
   }
@@ -169,14 +172,17 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
             .filter(meta -> meta.getDeletedAt() == null);
     if (namespace.isEmpty()) {
       return Optional.of(
-          "Waiting for Namespace %s before the resources of the removed %s are adopted"
+          ("Waiting for information about Namespace %s before adopting the cloud resources that the"
+                  + " removed %s left behind")
               .formatted(name, earlier));
     }
     return namespace
         .filter(meta -> meta.getCreatedAt().isAfter(left.leftAt()))
         .map(
             meta ->
-                "A removed %s left cloud resources, but it belonged to an earlier Namespace %s, so they are not adopted. Choose another name for the cluster; or %s"
+                ("A removed %s left cloud resources behind."
+                        + " This object does not adopt them, because Namespace %s has since been recreated and may"
+                        + " have a different owner. Either choose another name for the cluster, or %s")
                     .formatted(left.object().getKind(), name, OR_ANEW));
   }
 

@@ -62,7 +62,7 @@ public final class UpstreamObjects {
             .orElseThrow(
                 () ->
                     new Unfit(
-                        "is not owned by its Cluster.\nLet upstream set metadata.ownerReferences."));
+                        "is not owned by its Cluster.\nWait until upstream Cluster API has set metadata.ownerReferences."));
     controller.denial(object, Parts.NONE, snapshot).ifPresent(UpstreamObjects::refuse);
     return new UpstreamObject(
         object,
@@ -86,12 +86,12 @@ public final class UpstreamObjects {
             .orElseThrow(
                 () ->
                     new Unfit(
-                        "lacks its Machine or spec.providerID.\nLet upstream finish or delete it."));
+                        "has no Machine or no spec.providerID.\nWait until upstream Cluster API has provisioned or deleted it."));
     // Upstream cuts the names of Windows hosts, so two of its machines can share a host.
     for (M other : controller.findByProviderId(providerId, snapshot)) {
       if (!other.getMetadata().getUid().equals(object.getMetadata().getUid())) {
         throw new Unfit(
-            "has the spec.providerID of %s %s.\nLet upstream replace both Machines."
+            "has the same spec.providerID as %s %s.\nHave upstream Cluster API replace both Machines."
                 .formatted(other.getKind(), other.getMetadata().getName()));
       }
     }
@@ -99,7 +99,9 @@ public final class UpstreamObjects {
         snapshot.all(controller.clusterType()).stream()
             .findFirst()
             .orElseThrow(
-                () -> new Unfit("has no infrastructure cluster that specifies its account."));
+                () ->
+                    new Unfit(
+                        "has no infrastructure cluster object, so its cloud account is unknown."));
     Optional<Parts> clusterParts = snapshot.memory(cluster, Parts.class);
     if (clusterParts.isEmpty() && !Marks.managedElsewhere(cluster)) {
       throw new Unfit(

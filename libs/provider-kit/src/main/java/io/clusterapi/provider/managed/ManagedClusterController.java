@@ -41,7 +41,7 @@ public abstract class ManagedClusterController<C extends HasMetadata, P extends 
                 new Refusal(
                     V1Beta1Conditions.READY,
                     "NotSupported",
-                    "spec.controlPlaneRef of the Cluster: only %s is supported with an %s, found %s"
+                    "spec.controlPlaneRef of the Cluster: only the kind %s is supported with an %s, found %s"
                         .formatted(planes.name(), object.getKind(), kind)));
   }
 

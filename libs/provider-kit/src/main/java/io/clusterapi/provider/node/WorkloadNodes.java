@@ -51,7 +51,8 @@ public final class WorkloadNodes implements NodeNaming {
       if (!connection.nodes().providerId(names, providerId)) {
         throw OperationFailure.throttled(
             "WaitingForNode",
-            "Node %s has not joined the cluster yet; nodeRegistration.name must be the host name or absent"
+            ("Node %s has not joined the cluster yet; if the bootstrap configuration sets"
+                    + " nodeRegistration.name, the value must be the instance's host name")
                 .formatted(String.join(" or ", names)),
             AGAIN);
       }

@@ -298,7 +298,7 @@ public final class Observer implements WatchRequestListener {
               "Observing each " + group.key.kind(),
               call.code(),
               shared
-                  ? "Hidden: the message may name resources of other namespaces"
+                  ? "The cloud's error message is hidden, because it may mention resources of other namespaces"
                   : call.message(),
               call.receipt());
       clusters.forEach(cluster -> failedCalls.accept(cluster, shown));

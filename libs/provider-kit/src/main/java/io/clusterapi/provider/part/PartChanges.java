@@ -149,7 +149,7 @@ final class PartChanges {
         operation
             .problem()
             .map(OperationState.Problem::message)
-            .orElse("The operation failed and gave no reason");
+            .orElse("The operation on the cloud resource failed and gave no reason");
     if (part.phase() == PartPhase.DELETING) {
       return part.removalRefused(reason, message, now, now + REMOVAL_RETRY.toMillis());
     }

@@ -218,7 +218,11 @@ public final class PartGraph {
     PartState next = part.numbered();
     String id = requests.operationId(Verb.ENSURE, next);
     next = next.begun(id, spec.parameters(), inputIds(spec.dependsOn()));
-    begin(Verb.ENSURE, next, allInputs(spec), Note.of(why, "%s is needed", spec.key()));
+    begin(
+        Verb.ENSURE,
+        next,
+        allInputs(spec),
+        Note.of(why, "cloud resource %s is needed", spec.key()));
   }
 
   private void rebegin(PartSpec spec, PartState part) {
@@ -228,7 +232,7 @@ public final class PartGraph {
         Verb.ENSURE,
         next,
         allInputs(spec),
-        Note.of(PartReason.PartNeeded, "%s is needed", spec.key()));
+        Note.of(PartReason.PartNeeded, "cloud resource %s is needed", spec.key()));
   }
 
   // If a user corrects a value, or a dependency is replaced, the retries with the old one end at
@@ -372,7 +376,7 @@ public final class PartGraph {
         Verb.DELETE,
         next,
         part.inputs().keySet().stream(),
-        Note.of(why, "%s %s is removed", part.key(), part.id() == null ? "" : part.id()));
+        Note.of(why, "removing %s %s", part.key(), part.id() == null ? "" : part.id()));
   }
 
   /** Whether the part is so new that the cloud may not show it yet. */

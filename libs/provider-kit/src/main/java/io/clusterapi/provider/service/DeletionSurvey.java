@@ -83,7 +83,7 @@ public final class DeletionSurvey {
             .ifPresent(items::add);
         if (part.findResource().isEmpty() && part.mayBeCreated() && isResource(part)) {
           gaps.add(
-              "The creation of %s for %s %s has not finished, so its resources may be missing here."
+              "The creation of %s for %s %s has not finished, so its resources may be missing from this list."
                   .formatted(part.key(), removal.owner().kind(), removal.owner().name()));
         }
       }
@@ -94,7 +94,7 @@ public final class DeletionSurvey {
     Optional<String> denial =
         removals.stream().flatMap(removal -> removal.denial().stream()).findFirst();
     if (denial.isPresent()) {
-      gaps.add("The cloud could not be listed: " + denial.get());
+      gaps.add("The cloud resources could not be listed: " + denial.get());
       return Uni.createFrom().item(assemble(Map.of()));
     }
     Map<Optional<Account>, List<Item>> byAccount =
@@ -104,7 +104,8 @@ public final class DeletionSurvey {
                     item -> item.removal().account(), LinkedHashMap::new, Collectors.toList()));
     if (byAccount.remove(Optional.empty()) != null) {
       gaps.add(
-          "The cloud was not listed, because the cluster has not been reconciled since the upgrade.");
+          "The cloud resources were not listed, because the cluster has not been reconciled since"
+              + " the upgrade of the management plane.");
     }
     return Multi.createFrom()
         .iterable(byAccount.values())
@@ -117,7 +118,7 @@ public final class DeletionSurvey {
         .recoverWithUni(
             () -> {
               gaps.add(
-                  "The cloud was not listed completely within %d s."
+                  "The cloud resources could not all be listed within %d s."
                       .formatted(TIME_LIMIT.toSeconds()));
               return Uni.createFrom().voidItem();
             })
@@ -148,7 +149,7 @@ public final class DeletionSurvey {
 
   private Uni<Void> noting(Uni<Void> read) {
     return read.onFailure()
-        .invoke(failure -> gaps.add("The cloud could not be listed: " + explain(failure)))
+        .invoke(failure -> gaps.add("The cloud resources could not be listed: " + explain(failure)))
         .onFailure()
         .recoverWithNull();
   }
@@ -204,7 +205,9 @@ public final class DeletionSurvey {
       for (PartState part : removal.kept()) {
         if (part.id() != null && !part.adopted()) {
           remaining.put(
-              key(part.id()), new Item(removal, part, part.id()).entry("its manifest keeps it"));
+              key(part.id()),
+              new Item(removal, part, part.id())
+                  .entry("the manifest specifies that this resource is kept"));
         }
       }
     }

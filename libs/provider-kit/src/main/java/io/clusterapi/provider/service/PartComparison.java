@@ -156,7 +156,8 @@ final class PartComparison {
       String owner, PartWatchRequest part, Sighting seen, Set<String> incidental) {
     String title = "%s %s of %s".formatted(part.key(), part.id(), owner);
     if (seen == null) {
-      return Optional.of(new Difference(Type.UNCHECKED, title + " got no answer"));
+      return Optional.of(
+          new Difference(Type.UNCHECKED, title + " was not checked: the cloud did not answer"));
     }
     if (seen.presence() == Presence.GONE || seen.presence() == Presence.UNKNOWN) {
       return part.phase() == PartPhase.ABSENT

@@ -75,6 +75,11 @@ public abstract class ProviderService<
               "infrastructureProvisioned",
               "failureDomain"));
 
+  /** They are created once, because a cluster keeps the groups of an index only for that index. */
+  private record Planners(List<Controller<?>> controllers, List<ClusterPlanner> ofCluster) {}
+
+  private Planners planners;
+
   /** Name of the cloud in topics and in the service's name, for example {@code aws}. */
   protected abstract String cloud();
 
@@ -117,12 +122,19 @@ public abstract class ProviderService<
 
   @Override
   public final List<Controller<?>> controllers() {
-    List<Controller<?>> all = new ArrayList<>();
-    all.add(clusterController());
-    all.add(machineController());
-    all.addAll(poolControllers());
-    all.addAll(furtherControllers());
-    return List.copyOf(all);
+    return keptPlanners().controllers();
+  }
+
+  private synchronized Planners keptPlanners() {
+    if (planners == null) {
+      var machines = machineController();
+      var pools = poolControllers();
+      List<Controller<?>> all = new ArrayList<>(List.of(clusterController(), machines));
+      all.addAll(pools);
+      all.addAll(furtherControllers());
+      planners = new Planners(List.copyOf(all), createClusterPlanners(machines, pools));
+    }
+    return planners;
   }
 
   @Override
@@ -138,12 +150,17 @@ public abstract class ProviderService<
 
   @Override
   public List<ClusterPlanner> clusterPlanners() {
+    return keptPlanners().ofCluster();
+  }
+
+  private List<ClusterPlanner> createClusterPlanners(
+      InfraMachineController<?, ?, ?> machines, List<InfraPoolController<?, ?>> pools) {
     List<ClusterPlanner> all = new ArrayList<>();
     all.add(
         new Adoption<>(
             clusterController().type(), cloning().templateType(), cloning().machineType()));
-    poolControllers().forEach(pools -> all.add(new PoolAdoption<>(pools.type())));
-    all.add(new ImageReporter<>(machineController(), poolControllers()));
+    pools.forEach(pool -> all.add(new PoolAdoption<>(pool.type())));
+    all.add(new ImageReporter<>(machines, pools));
     all.add(new HoldPlanner(owner()));
     return List.copyOf(all);
   }

@@ -128,7 +128,7 @@ class BootLogTest {
       value = {
         "bootstrap data: cannot read secret 0 of 2 | The download of the bootstrap data",
         "x - util.py[WARNING]: Boothooks script /var/lib/cloud/part-001 execution error | A boothook of cloud-init",
-        "x - jinja_template.py[WARNING]: Ignoring jinja template for part-001: no ds | cloud-init's rendering of the Jinja in the user data"
+        "x - jinja_template.py[WARNING]: Ignoring jinja template for part-001: no ds | cloud-init's rendering of the Jinja template in the user data"
       })
   void lostBootstrapDataIsAFailureUnlessKubeadmStarts(String line, String step) {
     assertThat(BootLog.failure(line).map(BootFailure::step)).contains(step);

@@ -101,7 +101,7 @@ public final class RedeclarationCases {
       boolean hasResources = !first.surroundings().judge().left().isEmpty();
       ProviderRun second = ProviderRun.of(fixture, cloud, objects);
       if (hasResources) {
-        untilSaid(second, "this management plane has no record");
+        untilSaid(second, "This management plane has no record");
       } else {
         provisionAndRest(second);
       }
@@ -116,7 +116,7 @@ public final class RedeclarationCases {
     tellNamespace(run, run.now().plusSeconds(5));
 
     run.provision("w-0", false, "");
-    untilSaid(run, "belonged to an earlier Namespace");
+    untilSaid(run, "has since been recreated");
     assertThat(run.machineParts("w-0")).isEmpty();
 
     HasMetadata stopped = run.machineObject("w-0");
@@ -126,7 +126,7 @@ public final class RedeclarationCases {
     run.snapshot().settle();
     assertThat(run.snapshot().remains(HasMetadata.class)).isEmpty();
     assertThat(run.snapshot().memory(anew, Parts.class).map(Parts::predecessor)).isEmpty();
-    assertThat(run.complaints().toString()).doesNotContain("earlier Namespace");
+    assertThat(run.complaints().toString()).doesNotContain("has since been recreated");
   }
 
   static void aPoolAdoptsItsGroup(ProviderRun run, PoolRun pool, HasMetadata manifest) {

@@ -69,9 +69,10 @@ public final class SafeguardFields {
           .withObject("/annotations", JsonNode.OverwriteMode.ALL, false)
           .put(Protection.ANNOTATION, "true");
       return Optional.of(
-          ("metadata.annotations[%s]: the manifest lacks this annotation, but it is kept, because a"
-                  + " command has set it. To remove the protection, use kubectl annotate, or set"
-                  + " the annotation to false in the manifest")
+          ("metadata.annotations[%s]: this annotation is not in the manifest, but it is kept,"
+                  + " because it was set with a command."
+                  + " To remove the deletion protection, remove the annotation with kubectl annotate, or set"
+                  + " it to false in the manifest")
               .formatted(Protection.ANNOTATION));
     }
     return Optional.empty();

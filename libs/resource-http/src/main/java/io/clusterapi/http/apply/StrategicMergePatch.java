@@ -143,7 +143,8 @@ public final class StrategicMergePatch {
     visits += values;
     if (visits > MOST_VISITS) {
       throw ApiFailure.growsTooLarge(
-          "the strategic merge patch merges more than %d values: name each list item once"
+          ("the strategic merge patch is too complex, because applying it would process more than"
+                  + " %d values: include each list item only once")
               .formatted(MOST_VISITS));
     }
   }

@@ -114,7 +114,9 @@ public final class DeletionGuard {
    */
   Uni<StoredResource> review(StoredResource held, Duration age) {
     List<Note> changed =
-        List.of(new Note(HoldReason.UsersChanged, "the objects that use it have changed"));
+        List.of(
+            new Note(
+                HoldReason.UsersChanged, "the list of objects that use this object has changed"));
     List<Note> released = List.of(new Note(HoldReason.Released, "no cluster uses it anymore"));
     if (RetainedTemplates.isRetained(held)) {
       return findServices(held, false)

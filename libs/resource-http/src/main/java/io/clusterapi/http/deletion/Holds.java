@@ -81,10 +81,11 @@ public final class Holds {
   static String describeStay(Kind kind) {
     String until =
         kind.type() == Secret.class
-            ? "for %d s, and then while anything that uses it is being deleted or is protected"
+            ? ("for %d seconds, and after that for as long as any object that uses it is being deleted"
+                    + " or is protected")
                 .formatted(SECRET_WAIT.toSeconds())
             : "until nothing uses it";
-    return "It stays " + until + "; --force deletes it at once";
+    return "The object is kept " + until + "; to delete it immediately, use --force";
   }
 
   static boolean isFinalizer(String finalizer) {

@@ -100,19 +100,21 @@ public final class PendingDeletions {
     boolean retained = object.at("/metadata/labels").has(UsageMarks.RETAINED);
     String outcome;
     if (retained) {
-      outcome = "It is retained for scaling and repair until nothing uses it";
+      outcome =
+          "The object is retained until nothing uses it, so that Machines can still be added and replaced";
     } else if (Holds.isHeld(object)) {
       outcome = Holds.describeStay(kind);
     } else if (isMarked(object) && Usage.isFoundation(kind)) {
       outcome =
-          "While its deletion waits for the cluster's Machines, applying it again cancels the deletion";
+          "The object will not be deleted until the cluster's Machines are deleted."
+              + " Until then, you can cancel the deletion by applying the object again";
     } else {
       return List.of();
     }
     String use =
         isMarked(object)
             ? "is used by " + object.at(ANNOTATIONS).path(UsageMarks.USED_BY).asText()
-            : "may be in use (a service did not answer the check)";
+            : "may be in use (a service did not answer when asked whether it uses the object)";
     return List.of(
         "%s %s %s. %s".formatted(kind.kind(), object.at("/metadata/name").asText(), use, outcome));
   }

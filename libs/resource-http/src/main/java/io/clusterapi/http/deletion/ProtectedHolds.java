@@ -66,7 +66,9 @@ public final class ProtectedHolds {
                     Groups.CLUSTER,
                     "clusters",
                     before.name(),
-                    "metadata.labels: %s %s would no longer select this protected Cluster, whose change is held; keep the label, or first remove the annotation %s"
+                    ("metadata.labels: this edit would remove the protected Cluster from the selector of %s"
+                            + " %s, which is delaying a change to the Cluster; keep the Cluster's labels, or first"
+                            + " remove the Cluster's annotation %s")
                         .formatted(kind.kind(), holds.get(0).name(), Protection.ANNOTATION));
               }
             })

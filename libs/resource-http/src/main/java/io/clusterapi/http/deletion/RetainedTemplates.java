@@ -49,9 +49,9 @@ public final class RetainedTemplates {
     return retained.object().path("spec").equals(created.path("spec"))
         ? Optional.empty()
         : Optional.of(
-            ("%s %s replaces a deleted template that had a different spec. Without a ClusterClass,"
-                    + " existing Machines keep the old spec and count as up to date. To replace"
-                    + " them, refer to a template with a new name")
+            ("%s %s replaces a deleted template that had a different spec."
+                    + " Unless the Cluster uses a ClusterClass, existing Machines keep the old spec and are"
+                    + " still reported as up to date. To replace them, refer to a template with a new name")
                 .formatted(retained.kind().kind(), retained.name()));
   }
 }

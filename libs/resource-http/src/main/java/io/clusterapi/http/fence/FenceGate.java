@@ -65,7 +65,8 @@ public final class FenceGate implements OperationGate {
         .map(
             reply -> {
               if (!reply.ok() && reply.code() != 404) {
-                throw new IllegalStateException("cluster-svc answered " + reply.code());
+                throw new IllegalStateException(
+                    "cluster-svc answered with HTTP status " + reply.code());
               }
               return reply.ok()
                   ? Mapper.value(reply.body(), Answer.class)

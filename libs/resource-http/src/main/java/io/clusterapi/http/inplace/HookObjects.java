@@ -55,7 +55,7 @@ public record HookObjects(
     return new Verdict(
         uncovered.isEmpty()
             ? ""
-            : "the extension does not cover "
+            : "the extension cannot update these fields in place: "
                 + String.join(", ", uncovered.stream().limit(MAX_NAMED).toList()));
   }
 

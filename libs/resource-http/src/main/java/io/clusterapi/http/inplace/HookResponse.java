@@ -64,7 +64,8 @@ final class HookResponse {
       throw OperationFailure.throttled(
           InPlaceUpdater.BLOCKED,
           allowed.isEmpty()
-              ? "the extension allows neither UpdateInPlace nor Replace" + detail
+              ? "the runtime extension allows neither UpdateInPlace nor Replace for this Machine"
+                  + detail
               : "%s, and the extension does not allow Replace%s".formatted(why, detail),
           InPlaceUpdater.VALIDITY);
     }
@@ -78,7 +79,9 @@ final class HookResponse {
     String detail = message.isEmpty() ? "" : ": " + message;
     if (pause.isPresent()) {
       throw OperationFailure.throttled(
-          InPlaceUpdater.DECIDING, "the extension has not decided yet" + detail, pause.get());
+          InPlaceUpdater.DECIDING,
+          "the runtime extension has not decided yet how the Machine may be updated" + detail,
+          pause.get());
     }
     requireKnown(
         response,
@@ -182,6 +185,6 @@ final class HookResponse {
   }
 
   static OperationFailure unusable(String problem) {
-    return UpdaterClient.failure("the extension's answer is unusable: " + problem);
+    return UpdaterClient.failure("the extension's response is not valid: " + problem);
   }
 }

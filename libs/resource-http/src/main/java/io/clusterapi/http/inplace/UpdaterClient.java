@@ -84,7 +84,7 @@ public final class UpdaterClient {
                     () ->
                         failure(
                             describeMissing(InPlaceMarks.UPDATE_HOOK)
-                                + "; register one, or delete the Machine")))
+                                + "; register a handler with an ExtensionConfig, or delete the Machine")))
         .map(HookResponse::readCompletion);
   }
 
@@ -101,7 +101,8 @@ public final class UpdaterClient {
   }
 
   private String describeMissing(String hook) {
-    return "no handler of %s serves the namespace %s".formatted(hook, namespace);
+    return "no runtime extension handler for hook %s is registered for namespace %s"
+        .formatted(hook, namespace);
   }
 
   /** The answer is empty if the hook has no handler. */
@@ -131,7 +132,7 @@ public final class UpdaterClient {
                         + reply
                             .body()
                             .path("problem")
-                            .asText("cluster-svc answered " + reply.code()));
+                            .asText("cluster-svc answered with HTTP status " + reply.code()));
               }
               return Optional.ofNullable(reply.body().get("answer"));
             });

@@ -47,7 +47,11 @@ public final class LargeRequests {
     private static final long serialVersionUID = 1L;
 
     TooLarge() {
-      super("the request must wait for its turn", null, false, false);
+      super(
+          "the request is large, and must wait for other large requests to finish",
+          null,
+          false,
+          false);
     }
   }
 
@@ -98,7 +102,8 @@ public final class LargeRequests {
 
   private <T> Future<T> startLarge(String user, Load load, Function<Load, Future<T>> request) {
     if (!RequestMemory.of(vertx).hasRoomForResponse(user)) {
-      throw ApiFailure.tooManyRequests("too many large responses have not been read yet");
+      throw ApiFailure.tooManyRequests(
+          "too many large responses are still waiting for clients to read them");
     }
     return request.apply(load);
   }

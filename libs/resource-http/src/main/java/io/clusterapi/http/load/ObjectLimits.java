@@ -49,8 +49,8 @@ public record ObjectLimits(Kind kind, boolean ofService, Load load) {
             object,
             new Cause(
                 "FieldValueTooMany",
-                ("Too many: the object would have %d %s with its managedFields and defaults, and"
-                        + " may have at most %d: make this field smaller")
+                ("Too many: the object would have %d %s, including its managedFields and defaults, but"
+                        + " the limit is %d: make this field smaller")
                     .formatted(found, limit.unit(), limit.most()),
                 findLargest(object, limit)));
       }

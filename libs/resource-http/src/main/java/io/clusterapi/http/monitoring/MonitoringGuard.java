@@ -62,7 +62,7 @@ public class MonitoringGuard {
           ApiFailure.of(
               401,
               "Unauthorized",
-              "metrics and health details need the bearer token of capi.monitoring.token-file"));
+              "metrics and health details require a bearer token from capi.monitoring.token-file"));
     }
   }
 }

@@ -28,7 +28,7 @@ public final class OutboundClient implements AutoCloseable {
     private static final long serialVersionUID = 1L;
 
     ResponseTooLarge(int maxBytes) {
-      super("the answer has more than %d bytes".formatted(maxBytes));
+      super("the response is larger than %d bytes".formatted(maxBytes));
     }
   }
 

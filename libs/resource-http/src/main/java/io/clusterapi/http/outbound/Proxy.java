@@ -37,7 +37,7 @@ public record Proxy(Type type, String host, int port, String user, String passwo
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "%s is not the address of a proxy: write it as http://host:port"
+                        "%s is not a valid proxy address: write it as http://host:port"
                             .formatted(variable)));
     Type type =
         switch (address.getScheme().toLowerCase(Locale.ROOT)) {
@@ -45,7 +45,7 @@ public record Proxy(Type type, String host, int port, String user, String passwo
           case "socks5", "socks5h" -> Type.SOCKS5;
           default ->
               throw new IllegalArgumentException(
-                  "%s names a proxy of type %s: only http and socks5 are supported"
+                  "%s specifies a proxy of type %s: only http and socks5 are supported"
                       .formatted(variable, address.getScheme()));
         };
     String[] login = Optional.ofNullable(address.getUserInfo()).orElse("").split(":", 2);

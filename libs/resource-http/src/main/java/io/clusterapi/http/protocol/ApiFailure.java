@@ -257,7 +257,8 @@ public final class ApiFailure extends RuntimeException {
         504,
         "Timeout",
         silentParty
-            + " did not confirm the write, but it may be stored; read the object before you repeat the write");
+            + " did not confirm the write, but the write may have succeeded; read the object before"
+            + " you repeat the write");
   }
 
   /** Something needed is away; the same request may succeed after the given time. */

@@ -87,7 +87,9 @@ public final class Bodies {
     }
     if (objects.size() != 1) {
       throw ApiFailure.badRequest(
-          "expected one object in the body, found " + objects.size() + "; send them one by one");
+          "expected one object in the body, found "
+              + objects.size()
+              + "; send each object in a separate request");
     }
     return objects.get(0).tree();
   }

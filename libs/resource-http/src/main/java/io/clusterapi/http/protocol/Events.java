@@ -68,7 +68,7 @@ public final class Events {
             OF_EVENT.contains(field)
                 || (field.startsWith(object)
                     && OF_OBJECT.contains(field.substring(object.length()))),
-        "supported: metadata.name, reason, type and " + object + "*",
+        "the supported fields are metadata.name, reason, type and " + object + "*",
         text);
   }
 

@@ -26,7 +26,7 @@ public final class HistoryProtocol {
   public static void checkReading(String method) {
     if (!method.equals("GET")) {
       throw ApiFailure.methodNotAllowed(
-          "%s is not allowed on %s: a history can only be read".formatted(method, RESOURCE));
+          "%s is not allowed on %s: the history is read-only".formatted(method, RESOURCE));
     }
   }
 }

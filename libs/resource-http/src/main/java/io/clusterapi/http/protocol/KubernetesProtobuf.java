@@ -339,13 +339,13 @@ final class KubernetesProtobuf {
 
   private static void requireType(int tag, int wireType) throws IOException {
     if (WireFormat.getTagWireType(tag) != wireType) {
-      throw new IOException("a field has the wrong wire type");
+      throw new IOException("a protobuf field is encoded with the wrong wire type");
     }
   }
 
   private static void skip(CodedInputStream in, int tag) throws IOException {
     if (!in.skipField(tag)) {
-      throw new IOException("a group ends that has not begun");
+      throw new IOException("a protobuf end-group tag has no matching start-group tag");
     }
   }
 

@@ -43,7 +43,10 @@ public final class ListOptions {
   public static void checkWithoutInitialEvents(Map<String, String> query) {
     List<Cause> causes = watch(query) ? ofWatch(query) : ofList(query);
     if (watch(query) && query.containsKey(INITIAL_EVENTS)) {
-      causes.add(forbidden(INITIAL_EVENTS, "is forbidden for watch of this resource; list it"));
+      causes.add(
+          forbidden(
+              INITIAL_EVENTS,
+              "is forbidden for watch of this resource; list the resource instead"));
     }
     refuse(causes);
   }

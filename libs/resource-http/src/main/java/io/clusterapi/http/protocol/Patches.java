@@ -121,7 +121,8 @@ public final class Patches {
     Limits limits = Limits.OBJECT;
     if (repeated.values() > limits.maxNodes() || repeated.characters() > limits.maxCharacters()) {
       throw ApiFailure.growsTooLarge(
-          "the JSON patch copies or moves more than %d values or %d characters: copy less"
+          ("the JSON patch copies or moves more than %d values or %d characters: reduce its copy"
+                  + " and move operations")
               .formatted(limits.maxNodes(), limits.maxCharacters()));
     }
     if (depth > Bodies.MAX_DEPTH) {

@@ -99,11 +99,11 @@ public final class RequestBody {
   }
 
   public static ApiFailure noRoom() {
-    return ApiFailure.tooManyRequests("too many large request bodies are in progress");
+    return ApiFailure.tooManyRequests("the server is already receiving too many large requests");
   }
 
   private static ApiFailure cutShort() {
-    return ApiFailure.badRequest("the request body was cut short");
+    return ApiFailure.badRequest("the request body ended before it was complete");
   }
 
   /** The declared length of the body, -1 when there is none. */

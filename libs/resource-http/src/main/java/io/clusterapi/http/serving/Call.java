@@ -157,7 +157,8 @@ public record Call(
   public Optional<String> explicitManager() {
     String value = query.get("fieldManager");
     if (value != null && value.length() > 128) {
-      throw ApiFailure.badRequest("fieldManager: at most 128 characters, found " + value.length());
+      throw ApiFailure.badRequest(
+          "fieldManager: must have at most 128 characters, found " + value.length());
     }
     return Optional.ofNullable(value).filter(text -> !text.isBlank());
   }

@@ -39,6 +39,6 @@ record ContinueToken(long revision, ResourceQuery.Position after) {
       // Reported below: the client gets one sentence whatever is wrong with the token.
     }
     throw ApiFailure.badRequest(
-        "continue: this server did not issue the token; start the list again without it");
+        "continue: this server did not issue the token; start the list again without the continue token");
   }
 }

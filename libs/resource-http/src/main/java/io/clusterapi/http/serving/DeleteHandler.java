@@ -185,8 +185,8 @@ final class DeleteHandler {
             .valueStream()
             .anyMatch(one -> one.asText().equals(orphan))) {
       throw ApiFailure.badRequest(
-          ("%s %s: metadata.finalizers has orphan, but this kind cannot orphan its dependents. To"
-                  + " delete them too, remove the finalizer or set propagationPolicy: Background")
+          ("%s %s: metadata.finalizers contains \"orphan\", but this kind cannot orphan its dependents."
+                  + " To delete the object and its dependents, remove the finalizer or set propagationPolicy: Background")
               .formatted(live.kind().kind(), live.name()));
     }
   }

@@ -58,14 +58,17 @@ class DeletionBeans {
           .failure(
               ApiFailure.unavailable(
                   5,
-                  "the database may have gone back, so this service cannot tell whether a Cluster protects the object. See clusterctl restore --status"));
+                  "the database may have lost its latest changes, so this service cannot determine whether"
+                      + " a Cluster protects the object. See clusterctl restore --status"));
     }
     return fence.hasStaleViews()
         ? Uni.createFrom()
             .failure(
                 ApiFailure.unavailable(
                     5,
-                    "Kafka is being rebuilt from the database, so this service cannot tell whether a Cluster protects the object. Try again when clusterctl republish --status says that it has finished"))
+                    "Kafka is being rebuilt from the database, so this service cannot determine whether a"
+                        + " Cluster protects the object. Try again when clusterctl republish --status reports that"
+                        + " the rebuild has finished"))
         : readPublished(key, rows);
   }
 
@@ -134,7 +137,10 @@ class DeletionBeans {
   private static List<ObjectUser> readUsers(ServiceClient.Reply reply) {
     if (!reply.ok()) {
       throw new ServiceClient.Failure(
-          ServiceClient.Problem.OwnerFailed, "the service answered " + reply.code(), null);
+          ServiceClient.Problem.OwnerFailed,
+          "the service that was asked whether the object is in use answered with HTTP status "
+              + reply.code(),
+          null);
     }
     return Mapper.value(reply.body(), ObjectUser.Found.class).users();
   }

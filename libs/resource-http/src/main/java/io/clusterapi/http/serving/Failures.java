@@ -77,7 +77,8 @@ final class Failures {
       return ApiFailure.of(
           WriteIds.TAKEN,
           "Conflict",
-          "another attempt at this write has already finished; submit the manifest again");
+          "this request repeats a write that has already finished, so it was not applied a second"
+              + " time; submit the manifest again");
     }
     if (cause instanceof Fence.Moving) {
       // Not 503: a client that tried again by itself would create the object that has just left.
@@ -108,7 +109,8 @@ final class Failures {
     }
     if (cause instanceof Leadership.Superseded) {
       return ApiFailure.unavailable(
-          RETRY_AFTER_SECONDS, "another process of this service took over; try again");
+          RETRY_AFTER_SECONDS,
+          "another process of this service has become the leader; send the request again");
     }
     if (Outage.caused(cause) && !isOfFileOrText(cause)) {
       LOG.warnf("the database did not answer: %s", cause.getMessage());

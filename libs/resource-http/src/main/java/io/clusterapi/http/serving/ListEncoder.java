@@ -92,7 +92,8 @@ final class ListEncoder {
     if (call.query().getOrDefault("resourceVersionMatch", "").equals("Exact")
         && wanted != revision) {
       throw ApiFailure.expired(
-          "only the current state is kept: list with resourceVersionMatch=NotOlderThan");
+          "only the current state of objects is kept, so an older resourceVersion cannot be"
+              + " listed: list with resourceVersionMatch=NotOlderThan");
     }
   }
 

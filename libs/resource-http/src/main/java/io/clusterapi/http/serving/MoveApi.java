@@ -186,7 +186,8 @@ public final class MoveApi {
       return required(Mapper.json().readValue(parser, Arguments.class), "a body");
     } catch (StreamConstraintsException e) {
       throw ApiFailure.growsTooLarge(
-          "this step of a move exceeds a limit: " + e.getOriginalMessage());
+          "the request for this step of clusterctl move exceeds a size limit: "
+              + e.getOriginalMessage());
     } catch (IOException e) {
       // The parser's message may quote a secret.
       throw ApiFailure.badRequest(
@@ -197,7 +198,8 @@ public final class MoveApi {
 
   private static <T> T required(T argument, String name) {
     if (argument == null) {
-      throw ApiFailure.badRequest("this step of a move needs " + name);
+      throw ApiFailure.badRequest(
+          "the request for this step of clusterctl move is missing " + name);
     }
     return argument;
   }

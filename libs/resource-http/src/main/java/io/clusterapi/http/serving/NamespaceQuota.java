@@ -85,7 +85,8 @@ public final class NamespaceQuota {
           kind.group(),
           kind.plural(),
           name,
-          "%s: the namespace %s uses %d and would use %d, but %s is %d; remove or shrink other objects, or ask for a higher quota"
+          ("%s: the usage of namespace %s would rise from %d to %d, but the quota %s is %d; remove"
+                  + " or shrink other objects, or ask for a higher quota")
               .formatted(
                   EXCEEDED,
                   object.at("/metadata/namespace").asText(),

@@ -52,7 +52,7 @@ record PublishableRules(ObjectRules own, RecordSizes sizes) implements ObjectRul
   private static Admitted warn(Admitted admitted, RecordSizes.Excess excess) {
     List<String> warnings = new ArrayList<>(admitted.warnings());
     warnings.add(
-        "other services may miss this change of the object: %s; %s"
+        "the management plane's other services might not receive this change: %s; %s"
             .formatted(excess.describe(), excess.advise()));
     return new Admitted(admitted.object(), warnings);
   }

@@ -52,7 +52,8 @@ final class ReadHandler {
         ? ApiFailure.of(
             503,
             "ServiceUnavailable",
-            "%s %s may still arrive: the namespace %s is being moved"
+            ("%s %s does not exist in this management plane yet, but may still arrive, because the"
+                    + " namespace %s is being moved")
                 .formatted(call.kind().kind(), call.name(), call.namespace()))
         : ApiFailure.notFound(call.kind(), call.name());
   }

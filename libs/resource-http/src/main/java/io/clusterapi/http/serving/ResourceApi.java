@@ -382,7 +382,7 @@ public final class ResourceApi {
   private static void refuseWritesEverywhere(String method, Kind kind) {
     if (method.equals("POST") || method.equals("DELETE")) {
       throw ApiFailure.methodNotAllowed(
-          "%s are %s in a namespace: %s to /namespaces/NAMESPACE/%s"
+          "%s can only be %s in a namespace: send the %s request to /namespaces/NAMESPACE/%s"
               .formatted(
                   kind.resourceName(),
                   method.equals("POST") ? "created" : "deleted",

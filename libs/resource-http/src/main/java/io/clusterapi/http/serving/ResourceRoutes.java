@@ -143,7 +143,7 @@ public class ResourceRoutes {
                       why ->
                           ResponseWriter.warn(
                               request.response(),
-                              "%s is not healthy, so this change may wait. %s"
+                              "%s is not healthy, so this change may be delayed. %s"
                                   .formatted(service.name(), why)));
             }
             api.handle(request);

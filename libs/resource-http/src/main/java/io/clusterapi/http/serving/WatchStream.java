@@ -125,7 +125,8 @@ final class WatchStream implements Flow.Subscriber<ResourceChange> {
     if (from > newest) {
       fail(
           ApiFailure.expired(
-              "resource version %d is ahead of the newest, %d: list again and watch from there"
+              ("resource version %d is ahead of the newest version, %d: list again, and watch from the"
+                      + " list's resourceVersion")
                   .formatted(from, newest)));
     }
   }

@@ -191,7 +191,7 @@ public final class WriteHandler {
       throw ApiFailure.conflict(
           call.kind(),
           call.name(),
-          "metadata.uid refers to a deleted object: omit it to create a new one");
+          "metadata.uid refers to a deleted object: omit metadata.uid to create a new object");
     }
     ObjectNode object = ownership(call).apply(null, applied, manager, "", false, clock.instant());
     return insert(call, object, note(ApiReason.Applied, call));

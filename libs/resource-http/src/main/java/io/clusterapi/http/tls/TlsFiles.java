@@ -125,9 +125,9 @@ final class TlsFiles {
         ? Optional.of(
             new HealthIndicator.Trouble(
                 InternalTls.CERTIFICATE,
-                "The service still uses its earlier certificate, because the files of"
-                    + " capi.internal.tls.* cannot be used; the log says why. Fix them before a"
-                    + " restart."))
+                "The service still uses its earlier certificate, because the files in"
+                    + " capi.internal.tls.* cannot be used; see the log for the cause."
+                    + " Fix the files before you restart the service."))
         : Optional.empty();
   }
 

@@ -38,7 +38,10 @@ JSONPatch | [] | v1 | KubeadmConfig spec.files[0].content
             CURRENT
                 .judge(answer(type, yaml("patch: " + patch).get("patch").toString()), desired)
                 .obstacle())
-        .isEqualTo(uncovered == null ? "" : "the extension does not cover " + uncovered);
+        .isEqualTo(
+            uncovered == null
+                ? ""
+                : "the extension cannot update these fields in place: " + uncovered);
   }
 
   @ParameterizedTest

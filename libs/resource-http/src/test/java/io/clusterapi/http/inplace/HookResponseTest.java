@@ -87,10 +87,10 @@ retryAfterSeconds: 0.5 | retryAfterSeconds
 """)
   void anUnknownFieldOrValueIsNeitherAPermissionNorASuccess(String fields, String named) {
     assertThatThrownBy(() -> decide(fields, ""))
-        .hasMessageContainingAll("unusable", named)
+        .hasMessageContainingAll("is not valid", named)
         .hasMessageNotContaining("hunter2");
     assertThatThrownBy(() -> HookResponse.readCompletion(response(fields)))
-        .hasMessageContaining("unusable")
+        .hasMessageContaining("is not valid")
         .hasMessageNotContaining("hunter2");
   }
 

@@ -65,7 +65,7 @@ class FailuresTest {
 
     assertThat(told.code()).isEqualTo(504);
     assertThat(told.retryAfter()).isZero();
-    assertThat(told.getMessage()).contains("may be stored").doesNotContain("try again");
+    assertThat(told.getMessage()).contains("may have succeeded").doesNotContain("try again");
   }
 
   static Stream<Throwable> theWaysAStatementIsWrong() {
@@ -94,7 +94,7 @@ class FailuresTest {
 
     assertThat(Failures.of(new HibernateException(failure)))
         .hasMessage(
-            "cannot answer the request: the file of capi.secrets.key-file cannot be used (there is no such file)");
+            "cannot answer the request: the file in the setting capi.secrets.key-file cannot be used (there is no such file)");
   }
 
   @Test

@@ -173,7 +173,7 @@ class GrowthLimitsTest extends OnApiServer {
             WriteHandler.STRATEGIC_PATCH);
 
     assertThat(reply.code()).isEqualTo(413);
-    assertThat(reply.text("message")).contains("name each list item once");
+    assertThat(reply.text("message")).contains("include each list item only once");
   }
 
   @Test

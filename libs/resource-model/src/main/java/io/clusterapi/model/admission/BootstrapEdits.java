@@ -7,8 +7,8 @@ import java.util.Optional;
 /** Finds the edits of a bootstrap config that come too late for its Machine. */
 public final class BootstrapEdits {
   public static final String TOO_LATE =
-      "the Machine already has its bootstrap data, which an instance reads only once: use a new"
-          + " template, or create another Machine";
+      "the Machine already has its bootstrap data, which an instance reads only once: to apply"
+          + " the change, reference a new template that includes it, or create another Machine";
 
   private BootstrapEdits() {}
 

@@ -23,8 +23,8 @@ public final class CertificateAnnotationRules {
       if (object.at("/spec/rollout/before/certificatesExpiryDays").isInt()) {
         problems.warn(
             RENEWAL_PATH
-                + ": manual has no effect while spec.rollout.before.certificatesExpiryDays is set;"
-                + " remove one of them");
+                + ": the value manual has no effect while spec.rollout.before.certificatesExpiryDays is"
+                + " set; remove either the annotation or that field");
       }
     } else if (!value.isMissingNode()
         && !value.asText().equals(AUTOMATIC)
@@ -37,7 +37,7 @@ public final class CertificateAnnotationRules {
     if (!annotation(object, ANNOTATION).isMissingNode()) {
       problems.warn(
           RENEWAL_PATH
-              + ": it has no effect on a Cluster; set it on the KubeadmControlPlane, or in"
+              + ": this annotation has no effect on a Cluster; set it on the KubeadmControlPlane, or in"
               + " spec.topology.controlPlane.metadata.annotations");
     }
   }

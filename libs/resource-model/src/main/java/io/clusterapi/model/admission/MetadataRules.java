@@ -64,7 +64,7 @@ public final class MetadataRules {
           .findProblem()
           .ifPresent(why -> problems.invalid(path, value, why));
     } else if (!kind.group().equals(Groups.CORE)) {
-      problems.forbidden(path, "has no effect on this kind: annotate the Cluster");
+      problems.forbidden(path, "has no effect on this kind: set the annotation on the Cluster");
     }
   }
 
@@ -85,10 +85,7 @@ public final class MetadataRules {
     if (wrong.isEmpty() && NAME_IS_LABEL_VALUE.contains(kind.kind())) {
       wrong =
           Names.labelValue(name)
-              .map(
-                  why ->
-                      why
-                          + "; the name is used as a label value on the objects that belong to this one");
+              .map(why -> why + "; the name is used as a label value on related objects");
     }
     wrong.ifPresent(why -> problems.invalid("metadata.name", name, why));
   }
@@ -98,7 +95,8 @@ public final class MetadataRules {
     return name.matches("(?!\\.{1,2}$)[\\p{Graph}&&[^/%]]{1,253}")
         ? Optional.empty()
         : Optional.of(
-            "must be at most 253 visible ASCII characters without / and %, and not . or ..");
+            "must be at most 253 visible ASCII characters, must not contain '/' or '%', and must not"
+                + " be '.' or '..'");
   }
 
   private static void namespace(Kind kind, JsonNode metadata, Problems problems) {
@@ -184,7 +182,7 @@ public final class MetadataRules {
         problems.invalid(path, value.asText(), "must be true or false");
       }
     } else if (!kind.group().equals(Groups.CORE)) {
-      problems.forbidden(path, "has no effect on this kind: annotate the Cluster");
+      problems.forbidden(path, "has no effect on this kind: set the annotation on the Cluster");
     }
   }
 
@@ -211,7 +209,7 @@ public final class MetadataRules {
     // A stage may select by this label, so it is no error.
     if (cluster && isNewBareLabel(Rollouts.POLICY, object, existing)) {
       problems.warn(
-          "metadata.labels[%s]: a label does not assign a RolloutPolicy: use the annotation"
+          "metadata.labels[%s]: a label does not assign a RolloutPolicy: use an annotation with the same key"
               .formatted(Rollouts.POLICY));
     }
   }
@@ -249,7 +247,9 @@ public final class MetadataRules {
           problems.invalid(
               path,
               found,
-              "only one owner may have controller set to true, " + controller + " already has");
+              "only one owner may have controller set to true, and "
+                  + controller
+                  + " is already the controller");
         }
         controller = found;
       }

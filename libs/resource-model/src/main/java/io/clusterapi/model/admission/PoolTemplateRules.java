@@ -33,7 +33,7 @@ public record PoolTemplateRules(Rules pool) implements Rules {
     for (String field : List.of(".providerID", ".providerIDList")) {
       if (!Trees.at(object, SPEC + field).isMissingNode()) {
         problems.forbidden(
-            SPEC + field, "cannot be set in a template: its value is specific to one pool");
+            SPEC + field, "cannot be set in a template, because each pool needs its own value");
       }
     }
     TemplateRules.metadata(object, problems);

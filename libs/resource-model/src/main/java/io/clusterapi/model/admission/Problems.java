@@ -73,7 +73,9 @@ public final class Problems {
   public List<String> warnings() {
     List<String> all = new ArrayList<>(warnings);
     if (omittedWarnings > 0) {
-      all.add("and at least %d more; correct the others to see them".formatted(omittedWarnings));
+      all.add(
+          "and at least %d more warnings; fix the listed warnings to see them"
+              .formatted(omittedWarnings));
     }
     return List.copyOf(all);
   }

@@ -20,19 +20,21 @@ final class RetentionAnnotations {
           .ifPresent(
               advice ->
                   problems.warn(
-                      "metadata.annotations[%s] keeps no cloud resource on this %s: %s"
+                      "metadata.annotations[%s] on this %s does not prevent the deletion of any cloud resource: %s"
                           .formatted(annotation.getKey(), kind.kind(), advice)));
     }
   }
 
   private static Optional<String> findAdvice(Kind kind, String key, String value) {
     if (key.startsWith(CLEANUP_OF_AWS) && !declaresAwsNetwork(kind)) {
-      return Optional.of("set it on the AWSCluster, or on the control plane of a managed cluster");
+      return Optional.of(
+          "set the annotation on the AWSCluster, or on the control plane of a managed cluster");
     }
     if (key.startsWith(POLICY_OF_AZURE) && !value.equals("manage")) {
       return Optional.of(
-          "it applies only to an entry of spec.resources. To keep a resource group or a network,"
-              + " create it before the cluster");
+          "the annotation works only on an entry of spec.resources."
+              + " To keep a resource group or a network when the cluster is deleted, create it in Azure"
+              + " yourself before you create the cluster");
     }
     if (key.startsWith(CHECK_OF_VSPHERE)) {
       return Optional.of(

@@ -26,13 +26,14 @@ public final class TaintRules {
     }
     if (key.startsWith("node.kubernetes.io/") && !key.equals("node.kubernetes.io/out-of-service")) {
       return Optional.of(
-          "keys of node.kubernetes.io/ are set by Kubernetes, except out-of-service");
+          "taint keys with the prefix node.kubernetes.io/ are set by Kubernetes, except out-of-service");
     }
     if (key.startsWith("node.cloudprovider.kubernetes.io/")) {
-      return Optional.of("keys of node.cloudprovider.kubernetes.io/ are set by the cloud provider");
+      return Optional.of(
+          "taint keys with the prefix node.cloudprovider.kubernetes.io/ are set by the cloud provider");
     }
     if (key.equals("node-role.kubernetes.io/master")) {
-      return Optional.of("has had no meaning since Kubernetes 1.24");
+      return Optional.of("this taint key is obsolete since Kubernetes 1.24");
     }
     if (key.equals("node-role.kubernetes.io/control-plane") && !ofControlPlane) {
       return Optional.of("is not allowed on workers");

@@ -18,7 +18,7 @@ public final class TemplateRules {
           for (String field : changed) {
             problems.forbidden(
                 field,
-                "templates are immutable; create a new one under another name and refer to that");
+                "templates are immutable; create a new template with a different name and reference it instead");
           }
         });
   }

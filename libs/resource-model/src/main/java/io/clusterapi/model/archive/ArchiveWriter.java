@@ -165,7 +165,7 @@ public final class ArchiveWriter {
   }
 
   private static IOException differs() {
-    return new IOException("the stored file differs from what was written");
+    return new IOException("the stored backup file differs from the data that was written to it");
   }
 
   private static MessageDigest sha256() {

@@ -32,7 +32,8 @@ public record InstallationFiles(Map<String, byte[]> contents) {
         byte[] content = in.readNBytes(LARGEST_FILE + 1);
         if (content.length > LARGEST_FILE) {
           warnings.accept(
-              "The backup omits %s, which is larger than 2 MB. Keep a copy.".formatted(file));
+              "The backup omits %s, which is larger than 2 MB. Back up that file separately."
+                  .formatted(file));
         } else {
           contents.put(file.toString(), content);
         }

@@ -132,7 +132,9 @@ public record RemoteBackups(Transport transport) implements BackupParticipant {
   public Optional<ClusterComparison> settle(String id, ClusterName cluster) {
     Optional<JsonNode> answer = transport.take("settle", Map.of("id", id, "cluster", cluster));
     if (answer.isEmpty()) {
-      String text = "its topology cannot be applied while it is held: cluster-svc is too old";
+      String text =
+          "this version of cluster-svc is too old to apply the topology of a cluster that is on"
+              + " hold after a restore";
       return Optional.of(
           ClusterComparison.of(List.of(new Difference(Difference.Type.UNCHECKED, text))));
     }

@@ -65,7 +65,8 @@ public final class Reconciling {
 
   /** Waiting would not end a pause, so Helm and Flux must not wait. */
   public static Condition ofPausedPart(String title) {
-    return Conditions.of(TYPE, false, "Paused", title + " is paused, and applies no edits");
+    return Conditions.of(
+        TYPE, false, "Paused", title + " is paused, so edits to it are not applied");
   }
 
   /** The conditions of an owner of Machines that has been paused. The generation stays behind. */

@@ -118,7 +118,9 @@ public final class Summary {
     }
     if (inScope.isEmpty()) {
       throw new IllegalArgumentException(
-          "none of the conditions " + types + " exists and all may be missing");
+          "cannot summarize the conditions "
+              + types
+              + ": all of them are optional, and none is present");
     }
     Priority top = inScope.stream().map(priority).min(Comparator.naturalOrder()).orElseThrow();
     String status =

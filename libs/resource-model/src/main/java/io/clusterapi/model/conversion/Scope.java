@@ -47,7 +47,8 @@ public record Scope(ObjectNode node, String path, String namespace, VersionPair 
   public void refuseIfPresent(String field, String instead) {
     if (get(field) != null) {
       throw refuse(
-          field, "unknown field in " + pair.older() + "; it exists in " + pair.stored() + instead);
+          field,
+          "unknown field in " + pair.older() + "; the field exists in " + pair.stored() + instead);
     }
   }
 }

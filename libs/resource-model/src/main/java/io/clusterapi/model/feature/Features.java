@@ -24,7 +24,7 @@ public record Features(List<Feature> all) {
    * removes those finalizers, and takes any value of that annotation as a ban.
    */
   public static final Feature WORKER_METADATA =
-      Feature.metadata(2, "upstream's metadata of MachineDeployments and MachineSets");
+      Feature.metadata(2, "the upstream-compatible metadata on MachineDeployments and MachineSets");
 
   /** Release 0.3 never removes the finalizer that keeps a deleted identity or Secret. */
   public static final Feature HELD_CREDENTIALS =
@@ -35,40 +35,45 @@ public record Features(List<Feature> all) {
 
   /** Release 0.5 would leave them as they are, and tools would trust them. */
   public static final Feature PROGRESS =
-      Feature.metadata(4, "a Cluster's milestones, and the conditions Reconciling and Stalled");
+      Feature.metadata(
+          4, "reporting a Cluster's milestones and the Reconciling and Stalled conditions");
 
   /** Release 0.7 would leave them as they are, and tools would trust them. */
-  public static final Feature IMAGE_REPORTS = Feature.metadata(5, "the providers' image reports");
+  public static final Feature IMAGE_REPORTS =
+      Feature.metadata(5, "the reporting of machine images by providers");
 
   /** Release 0.7 would leave it as it is, and the safety report would trust it. */
   public static final Feature FRESHNESS = Feature.metadata(5, "a Cluster's status.freshness");
 
   /** Release 0.4 runs an order that is held. */
-  public static final Feature HELD_ORDERS = Feature.metadata(3, "the hold on imported orders");
+  public static final Feature HELD_ORDERS =
+      Feature.metadata(
+          3, "holding imported requests (such as an EtcdRestore) until a user releases them");
 
   /**
    * Release 0.4 never removes the finalizer of a rotation's Secret, and learns a cluster's former
    * keys only from an annotation.
    */
   public static final Feature ROTATION_KEYS =
-      Feature.metadata(3, "the finalizer of a rotation's keys, and the record of former keys");
+      Feature.metadata(
+          3, "protecting a credential rotation's keys with a finalizer and recording former keys");
 
   /**
    * Release 0.4 mixes a rotation into the pending edit, and gives an edit the same id each time it
    * is made.
    */
   public static final Feature CHANGE_CAUSES =
-      Feature.metadata(3, "changes with a cause and an id of their own");
+      Feature.metadata(3, "tracking each rollout change with its own cause and ID");
 
   /** Release 0.7 would keep a pin that nothing updates any more. */
   public static final Feature REFRESHES =
-      Feature.metadata(5, "replacements for the age or image of Machines");
+      Feature.metadata(5, "replacing Machines because of their age or image");
 
   /** Release 0.4 cannot read these, and would take a soak of days for none. */
   private static final Feature.Values DAYS = new Feature.Values("a duration in days", ".*d.*");
 
   private static final Feature.Values SHORT_HOUR =
-      new Feature.Values("an hour of one digit", "\\d:.*");
+      new Feature.Values("a single-digit hour", "\\d:.*");
 
   private static final String EXPRESSIONS = ".healthCheck.checks.unhealthyExpressions";
 

@@ -7,8 +7,9 @@ public final class LevelTooLow extends RuntimeException {
 
   public LevelTooLow(Feature feature, int level) {
     super(
-        ("%s needs feature level %d, and the management plane is at level %d. When all its"
-                + " processes run the new version, run: clusterctl upgrade level %d")
+        ("%s needs feature level %d, and the management plane is at level %d."
+                + " After you have upgraded all of the management plane's services, raise the level with:"
+                + " clusterctl upgrade level %d")
             .formatted(feature, feature.level(), level, feature.level()),
         null,
         false,

@@ -146,7 +146,7 @@ final class Section {
       if (item instanceof ScalarNode scalar) {
         texts.add(scalar.getValue());
       } else {
-        refuse(key, "must be a list of single values");
+        refuse(key, "must be a list of single values, without nested lists or objects");
       }
     }
     return texts;

@@ -64,7 +64,8 @@ final class StorageTranslation {
     partition.copyNumbers(target, "number");
     int number = target.path("number").asInt();
     if (number != 0 && !numbers.add(number)) {
-      partition.refuse("number", "is already used by an earlier partition: choose another one");
+      partition.refuse(
+          "number", "is already used by an earlier partition: choose another partition number");
     }
     if (version3 && number == 0 && !partition.has("label")) {
       partition.refuse("", "needs a number or a label in Ignition 3: add one");
@@ -120,7 +121,7 @@ final class StorageTranslation {
       filesystem.refuse("", "needs exactly one of mount and path");
     }
     if (version3) {
-      filesystem.refuseIfSet("path", "does not exist in Ignition 3: use mount");
+      filesystem.refuseIfSet("path", "does not exist in Ignition 3: use the mount field instead");
     } else if (filesystem.has("path")) {
       target.put("path", filesystem.requiredPath("path"));
     }
@@ -153,7 +154,10 @@ final class StorageTranslation {
   }
 
   private void contents(Section contents, ObjectNode target) {
-    contents.refuseIfSet("local", "is not supported: use inline, or contentFrom in files");
+    contents.refuseIfSet(
+        "local",
+        "is not supported: use inline instead, or define the file in the KubeadmConfig's files"
+            + " with contentFrom");
     if (contents.has("inline") && contents.has("remote")) {
       contents.refuse("remote", "cannot be combined with inline: remove one of them");
     }
@@ -182,12 +186,14 @@ final class StorageTranslation {
   private void node(Section node, String list, ObjectNode target) {
     String filesystem = node.text("filesystem").orElse(ROOT);
     if (version3 && !filesystem.equals(ROOT)) {
-      node.refuse("filesystem", "must be root in Ignition 3: name the file by its full path");
+      node.refuse(
+          "filesystem",
+          "must be \"root\" in Ignition 3: to write to another filesystem, include its mount point in path");
     }
     String path = node.requiredPath("path");
     String earlier = lists.putIfAbsent(path, list);
     if (version3 && !path.isEmpty() && earlier != null && !earlier.equals(list)) {
-      node.refuse("path", "appears in storage." + earlier + " too: remove one of them");
+      node.refuse("path", "appears in storage." + earlier + " too: remove one of the two entries");
     }
     target.put("filesystem", filesystem).put("path", path);
     node.copyFlags(target, "overwrite");

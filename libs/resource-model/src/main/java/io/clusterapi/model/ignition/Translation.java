@@ -80,7 +80,9 @@ public final class Translation {
   private Optional<Node> parse(String text) {
     try {
       if (characters(Manifests.value(text, LIMITS)) > MOST_CHARACTERS) {
-        errors.add("its aliases expand to more than 256 KiB: fetch large files with remote.url");
+        errors.add(
+            "the configuration is larger than 256 KiB with its YAML aliases expanded: fetch large"
+                + " files with remote.url");
         return Optional.empty();
       }
     } catch (ManifestInvalid e) {
@@ -116,11 +118,12 @@ public final class Translation {
     root.within("docker", this::docker);
     updates(root);
     for (String service : List.of("etcd", "flannel")) {
-      root.refuseIfSet(service, "is not supported: declare its unit in systemd.units");
+      root.refuseIfSet(service, "is not supported: declare the service as a unit in systemd.units");
     }
     for (String butane : List.of("variant", "version")) {
       if (root.has(butane)) {
-        root.warn(butane, "belongs to Butane and has no effect: write Container Linux Config");
+        root.warn(
+            butane, "is a Butane field and has no effect: use the Container Linux Config format");
       }
     }
   }
@@ -202,7 +205,9 @@ public final class Translation {
           user.copyLists(copy, "ssh_authorized_keys", "groups");
           user.copyNumbers(copy, "uid");
           user.copyFlags(copy, "no_create_home", "no_user_group", "no_log_init", "system");
-          user.refuseIfSet("create", "is not supported: move its fields up to the user");
+          user.refuseIfSet(
+              "create",
+              "is not supported: move the fields under create directly into the user's entry");
         });
     passwd.copyEach(
         "groups",

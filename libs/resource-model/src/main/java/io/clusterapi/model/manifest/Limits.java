@@ -36,11 +36,11 @@ public record Limits(int maxBytes, int maxDepth, int maxNodes, int maxAliasNodes
   /** Describes too many values. The keys lead to the value that exceeded the limit. */
   public String describeValues(Collection<String> keys) {
     String field = Excerpt.of(String.join(".", keys), 200);
-    return "it contains more than %d values%s: remove some, or split it"
+    return "the content has more than %d values%s: remove some, or split the content"
         .formatted(maxNodes, field.isEmpty() ? "" : ", the next one at " + field);
   }
 
   public String describeDepth() {
-    return "it is nested deeper than " + maxDepth + " levels";
+    return "the content is nested deeper than " + maxDepth + " levels";
   }
 }

@@ -33,7 +33,8 @@ public final class ManifestText {
     int mark = startsWith(input, 0xEF, 0xBB, 0xBF) ? 3 : 0;
     for (int i = mark; i < Math.min(input.length, mark + 4); i++) {
       if (input[i] == 0) {
-        throw invalid(1, "this is UTF-16 or UTF-32 without a byte order mark: " + REMEDY);
+        throw invalid(
+            1, "the text is encoded as UTF-16 or UTF-32 without a byte order mark: " + REMEDY);
       }
     }
     return utf8(input, mark);

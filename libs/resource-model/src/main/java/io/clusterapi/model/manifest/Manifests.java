@@ -193,9 +193,10 @@ public final class Manifests {
     JsonNode value = object.get(field);
     if (value == null || value.isNull()) {
       throw document.invalid(
-          where
+          ""
+              + where
               + field
-              + " is missing: every object starts with it, for example \""
+              + " is missing: every object needs this field, for example \""
               + field
               + ": "
               + example

@@ -149,7 +149,7 @@ final class YamlReading {
     JsonNode value = tree(event, depth + 1);
     List<JsonNode> sources = value.isArray() ? value.valueStream().toList() : List.of(value);
     if (!sources.stream().allMatch(JsonNode::isObject)) {
-      throw invalid(event, "the merge key << takes an object or a list of objects");
+      throw invalid(event, "the value of the merge key << must be an object or a list of objects");
     }
     return sources;
   }
@@ -173,7 +173,8 @@ final class YamlReading {
     JsonNode value = value(scalar, event);
     if (value.isNull()) {
       throw invalid(
-          event, "a key is empty: write it, or quote it if it is meant to be the text \"null\"");
+          event,
+          "a key is empty or null: add the missing key, or write \"null\" in quotes if you mean that text");
     }
     return value.asText();
   }
@@ -199,7 +200,7 @@ final class YamlReading {
     throw invalid(
         event,
         "this is not valid YAML: this tag is not supported: remove it",
-        "this is not valid YAML: remove it");
+        "this is not valid YAML: remove the unsupported tag");
   }
 
   private JsonNode value(ScalarNode scalar, Event event) {
@@ -227,7 +228,8 @@ final class YamlReading {
           "this is not valid YAML: " + hint);
     }
     if (anchor.scalar == null && anchor.collection == null) {
-      throw invalid(alias, "an anchor contains an alias to itself: write the value out");
+      throw invalid(
+          alias, "an anchor contains an alias to itself: replace the alias with its value");
     }
     return anchor;
   }
@@ -249,13 +251,17 @@ final class YamlReading {
       throw limit(
           line(alias),
           column(alias),
-          "its aliases expand to more than " + limits.maxAliasNodes() + " values: write them out");
+          "the YAML aliases expand to more than "
+              + limits.maxAliasNodes()
+              + " values: replace the aliases with their values");
     }
     if (aliasCharacters > limits.maxCharacters()) {
       throw limit(
           line(alias),
           column(alias),
-          "its aliases expand to more than " + limits.maxCharacters() + " characters: use fewer");
+          "the YAML aliases expand to more than "
+              + limits.maxCharacters()
+              + " characters: use fewer aliases");
     }
   }
 

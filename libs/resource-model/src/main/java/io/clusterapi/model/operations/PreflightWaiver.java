@@ -48,8 +48,7 @@ public record PreflightWaiver(List<String> entries) {
     return entries.stream().allMatch(one -> one.matches(entry))
         ? Optional.empty()
         : Optional.of(
-            ("must be a comma-separated list of %s, %s; each may end in a version, as in"
-                    + " apis@v1.35.3")
+            "must be a comma-separated list of values from %s, %s; each may end in a version, as in apis@v1.35.3"
                 .formatted(ALL, CHECKS.replace("|", ", ")));
   }
 }

@@ -63,8 +63,8 @@ public record Order(HasMetadata object, String clusterName, String clusterUID) {
             found ->
                 Progress.stalled(
                     "WrongCluster",
-                    ("spec.clusterUID: Cluster %s has the UID %s; set that UID if you mean this"
-                            + " Cluster")
+                    ("spec.clusterUID: does not match Cluster %s, which has the UID %s; use that UID if you"
+                            + " mean this Cluster")
                         .formatted(clusterName, found.uid())));
   }
 
@@ -76,7 +76,8 @@ public record Order(HasMetadata object, String clusterName, String clusterUID) {
     return Optional.of(
         Progress.stalled(
             Orders.HELD_REASON,
-            "This %s was imported from a file, and may have been canceled since. %s"
+            ("This %s was imported from a file, and is on hold because it may have been canceled"
+                    + " after the file was written. %s")
                 .formatted(
                     object.getKind(),
                     String.join(

@@ -63,7 +63,7 @@ public final class EndOfLifeDates {
     try {
       dates.put(key(service, parts.group(2)), LocalDate.parse(parts.group(3)));
     } catch (DateTimeParseException e) {
-      throw reject(entry, "write an existing date as YEAR-MONTH-DAY");
+      throw reject(entry, "write a valid calendar date as YEAR-MONTH-DAY");
     }
   }
 

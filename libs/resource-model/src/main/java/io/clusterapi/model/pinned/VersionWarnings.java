@@ -23,7 +23,8 @@ public final class VersionWarnings {
         .filter(parsed -> BY_MINOR.compare(parsed, NEWEST) > 0)
         .map(
             parsed ->
-                "Kubernetes %s is newer than v%d.%d, the newest version that this release knows; its kubeadm and add-ons may not work, so try it on a test cluster first"
+                ("Kubernetes %s is newer than v%d.%d, the newest version known to this release; its"
+                        + " kubeadm and add-ons may not work, so try it on a test cluster first")
                     .formatted(version, NEWEST.getMajor(), NEWEST.getMinor()));
   }
 

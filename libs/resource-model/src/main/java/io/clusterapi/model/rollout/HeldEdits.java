@@ -78,8 +78,8 @@ public final class HeldEdits {
     }
     if (to.getMinor() < from.getMinor()) {
       return Optional.of(
-          ("spec.version %s will be held if a Machine with %s has already joined. %s to the older"
-                  + " version, for example with: clusterctl upgrade undo %s")
+          ("spec.version %s will not be rolled out if a Machine with %s has already joined."
+                  + " %s to the older version, for example with: clusterctl upgrade undo %s")
               .formatted(declared, newest, WAY_BACK, cluster));
     }
     return to.getMinor() > from.getMinor() + 1

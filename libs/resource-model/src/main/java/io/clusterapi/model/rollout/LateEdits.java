@@ -11,7 +11,7 @@ public final class LateEdits {
   private static final String OF_TOPOLOGY = "topology.cluster.x-k8s.io/owned";
   private static final String KUBEADM = "/spec/kubeadmConfigSpec";
   private static final String MACHINE = "/spec/template/spec";
-  private static final String ONLY_NEW = "only new Machines get this edit";
+  private static final String ONLY_NEW = "this edit applies only to new Machines";
 
   private final JsonNode object;
   private final JsonNode old;
@@ -30,7 +30,8 @@ public final class LateEdits {
     } else if (kind.equals("Cluster") && edits.isPast("infrastructureProvisioned")) {
       edits.warnIfChanged(
           "/spec/clusterNetwork/apiServerPort",
-          "the endpoint and the API servers keep their ports, so restore the earlier value");
+          "editing apiServerPort does not change the port of the existing endpoint or API servers,"
+              + " so restore the earlier value");
     } else if (kind.equals("KubeadmControlPlane") && edits.isPast("controlPlaneInitialized")) {
       edits.checkControlPlane();
     } else if (kind.endsWith("Cluster") && old.has("status")) {
@@ -67,8 +68,8 @@ public final class LateEdits {
       warnIfChanged(
           "/spec/template",
           ONLY_NEW
-              + ". To replace the others, refer to a template with a new name, or run: clusterctl"
-              + " rollout restart machinedeployment/NAME");
+              + ". To replace the existing Machines, refer to a template with a new name, or run:"
+              + " clusterctl rollout restart machinedeployment/NAME");
     }
   }
 
@@ -84,8 +85,8 @@ public final class LateEdits {
             field ->
                 warnIfChanged(
                     init + field,
-                    "only the creation or a restore of the cluster uses it. Other Machines use"
-                        + " joinConfiguration"));
+                    "this initConfiguration field is used only when the cluster is created or restored."
+                        + " Machines that join later use joinConfiguration"));
     warnIfChanged(join + "discovery", ONLY_NEW);
   }
 

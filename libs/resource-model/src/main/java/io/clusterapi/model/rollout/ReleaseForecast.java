@@ -74,7 +74,9 @@ public final class ReleaseForecast {
                               .findFirst()
                               .map(
                                   successor ->
-                                      "HelmChartProxy " + nameOf(successor) + " is to replace it"));
+                                      "HelmChartProxy "
+                                          + nameOf(successor)
+                                          + " is expected to take over the release"));
           if (hold.isPresent()) {
             after.values().removeIf(same);
             after.remove(release);

@@ -94,7 +94,7 @@ public record Standing(
 
   Standing under(RolloutPolicy own, Set<String> skips) {
     if (RolloutControls.isSkipped(skips, cluster, change)) {
-      return in(State.Skipped, "no stage waits for it");
+      return in(State.Skipped, "the rollout continues without it");
     }
     return Stream.ofNullable(own.getStatus())
         .flatMap(status -> Stream.ofNullable(status.problems))
@@ -115,7 +115,7 @@ public record Standing(
       return "a replacement of " + amount + " " + cause;
     }
     return version.isEmpty()
-        ? "a change of " + amount
+        ? "a change to " + amount
         : "an upgrade of " + amount + " to " + version;
   }
 

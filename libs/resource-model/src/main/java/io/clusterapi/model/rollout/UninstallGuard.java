@@ -32,7 +32,7 @@ public final class UninstallGuard {
       return Optional.empty();
     }
     if (Protection.isOn(cluster.getAnnotations())) {
-      return Optional.of("the Cluster is protected");
+      return Optional.of("the Cluster has deletion protection");
     }
     return kept
         ? Optional.of("the HelmChartProxy has the annotation " + KEEP_RELEASES)

@@ -48,14 +48,18 @@ public record BackupSafety(
           case Disabled ->
               "No backup is scheduled. Set capi.backup.directory or capi.backup.s3.bucket.";
           case Unread -> "The age of the last good backup is unknown.";
-          case Empty -> "Scheduled backups begin when the management plane has its first object.";
+          case Empty ->
+              "The management plane stores no objects yet."
+                  + " Scheduled backups begin when the first object is created.";
           case Active ->
               age.map(
                       found ->
                           "The last good backup is %s old%s."
                               .formatted(
                                   formatSpan(found),
-                                  fresh ? "" : ", and the limit is " + formatSpan(longest)))
+                                  fresh
+                                      ? ""
+                                      : ", and the maximum allowed age is " + formatSpan(longest)))
                   .orElse("There is no good backup yet.");
         };
     List<String> missing = findMissing(status, clusters);
@@ -98,7 +102,7 @@ public record BackupSafety(
     if (!missing.isEmpty()) {
       int named = Math.min(MOST_NAMED, missing.size());
       warnings.add(
-          "No backup contains these clusters with their current keys: %s%s."
+          "No backup contains these clusters with their current credentials: %s%s."
               .formatted(
                   String.join(", ", missing.subList(0, named)),
                   named < missing.size() ? ", and " + (missing.size() - named) + " more" : ""));

@@ -125,7 +125,7 @@ final class ClusterJudge {
             ? checkRestorable()
             : findLackOfSnapshot(
                 "SnapshotTooOld",
-                "Its newest readable snapshot is %s old, and the limit is %s."
+                "The cluster's newest readable etcd snapshot is %s old, and the maximum allowed age is %s."
                     .formatted(age, formatSpan(around.limits().snapshotAge())));
     return new Cell(verdict, age, cluster.snapshot.name(), cluster.snapshot.takenAt());
   }
@@ -218,7 +218,7 @@ final class ClusterJudge {
             .formatted(cluster.name, cluster.namespace, Protection.ANNOTATION);
     if ("true".equals(cluster.labels.get(Protection.ANNOTATION))) {
       String why =
-          "Deletion protection is set as a label, which has no effect. Use the annotation.";
+          "Deletion protection is set as a label, which has no effect. Set it as an annotation instead.";
       return cell(find(Unsafe, "ProtectionIsALabel", why, annotate), "no");
     }
     return cell(find(Warning, "NotProtected", "It has no deletion protection.", annotate), "no");
@@ -273,8 +273,8 @@ final class ClusterJudge {
           find(
               Warning,
               "RotationRests",
-              ("%s is paused after phase %s, so the old credentials still work. Fetch your"
-                      + " kubeconfigs again before you continue.")
+              ("%s is paused after phase %s, so the old credentials still work."
+                      + " Fetch the cluster's kubeconfigs again before you continue the rotation.")
                   .formatted(subject, phase),
               command("rotate cluster")
                   + (phase.equals(CredentialRotationSpec.TRUST) ? " --to switch" : " --to retire"));
@@ -306,7 +306,7 @@ final class ClusterJudge {
     CertificateEnd first = cluster.certificate;
     boolean partial = isUnread(KubeadmControlPlane.class) || isUnread(Machine.class);
     if (first == null) {
-      String why = "Its control plane has not reported when its certificates expire.";
+      String why = "The cluster's control plane has not reported when its certificates expire.";
       return partial
           ? UNKNOWN
           : cell(find(Unknown, "CertificatesUnknown", why, describe()), UNKNOWN.text());
@@ -318,8 +318,8 @@ final class ClusterJudge {
     }
     if (cluster.undatedMachine != null && !tooShort) {
       String why =
-          ("The management plane has not read when the certificates of Machine %s expire, so it"
-                  + " cannot renew them in time.")
+          ("The management plane has not been able to read the expiry date of the certificates of"
+                  + " Machine %s, so it cannot renew them in time.")
               .formatted(cluster.undatedMachine);
       return cell(find(Unknown, "CertificatesUnknown", why, describe()), UNKNOWN.text());
     }
@@ -371,8 +371,8 @@ final class ClusterJudge {
     if (cluster.paused) {
       String why =
           cluster.isManaged()
-              ? "The cluster is paused, so it gets no changes, and its kubeconfig is not renewed."
-              : "The cluster is paused, so it gets no snapshots, repairs or new certificates.";
+              ? "The cluster is paused, so changes are not applied to it, and its kubeconfig is not renewed."
+              : "The cluster is paused, so snapshots, Machine repairs and certificate renewal are suspended.";
       return cell(find(Warning, "Paused", why, describe()), "paused");
     }
     if (cluster.usesKubeadm() && isUnread(EtcdRestore.class)) {

@@ -59,8 +59,9 @@ final class IdleSafeguards {
           new Finding(
               Verdict.Unknown,
               "NotCounted",
-              "Its status does not yet show which Clusters it selects. This takes a moment, and"
-                  + " requires release 0.5 or newer.",
+              "This object's status does not yet show which Clusters it selects."
+                  + " The status normally appears shortly, but a management plane older than release 0.5"
+                  + " never reports it.",
               "kubectl get %s %s -n %s"
                   .formatted(kind.singular(), name(safeguard), namespace(safeguard))));
     }
@@ -95,8 +96,8 @@ final class IdleSafeguards {
           new Finding(
               Verdict.Warning,
               "NeverCloses",
-              "The window never closes again, so it will not hold any change. Update its times, or"
-                  + " delete it.",
+              "The window is open and has no future closing time, so it will not delay any change."
+                  + " Update its times, or delete it.",
               "kubectl edit maintenancewindow %s -n %s"
                   .formatted(name(safeguard), namespace(safeguard))));
     }
@@ -115,7 +116,9 @@ final class IdleSafeguards {
         new Finding(
             Verdict.Warning,
             "NoMachine",
-            "It selects no Machine of Cluster " + check.at("/spec/clusterName").asText() + ".",
+            "The MachineHealthCheck selects no Machine of Cluster "
+                + check.at("/spec/clusterName").asText()
+                + ".",
             "kubectl get machines --show-labels -n " + namespace(check)));
   }
 }

@@ -65,7 +65,8 @@ final class OutdatedJudge {
           cluster,
           Urgency.Unknown,
           "NotReported",
-          "The management plane does not report versions and ages. This needs feature level 5.",
+          "The management plane does not report the cluster's versions or the ages of its Machines"
+              + " and images. It reports them at feature level 5 or higher (see clusterctl upgrade level).",
           null);
     }
     ClusterFreshness facts =
@@ -79,7 +80,7 @@ final class OutdatedJudge {
             cluster,
             facts.oldestImage,
             "ImageOld",
-            "An image in use is over %s old. Publish a newer one, and replace the Machines."));
+            "A machine image in use is over %s old. Publish a newer image, and replace the Machines."));
     cells.put(
         Check.machineAge,
         checkAge(

@@ -289,7 +289,7 @@ public final class SafetySurvey {
                 .map(count -> count.getValue() + " " + describe(count.getKey()))
                 .collect(Collectors.joining(", ", count(rows.size(), "cluster") + ": ", "."));
     return ofClusters
-        + (idle.isEmpty() ? "" : " Look at " + count(idle.size(), "safeguard") + ".")
+        + (idle.isEmpty() ? "" : " Review " + count(idle.size(), "safeguard") + ".")
         + (unread.isEmpty() ? "" : " " + count(unread.size(), "list") + " could not be read.");
   }
 

@@ -116,7 +116,7 @@ final class Validation {
                   value,
                   "must set at least "
                       + (schema.minProperties == 1 ? "1 field" : schema.minProperties + " fields")
-                      + "; leave it out instead"));
+                      + ", or be left out"));
     }
     if (schema.maxProperties != null && value.size() > schema.maxProperties) {
       errors.report(() -> FieldError.tooMany(path.toString(), value.size(), schema.maxProperties));

@@ -106,7 +106,8 @@ public enum Cause {
 
   Cause(Need need) {
     if (need == Time) {
-      throw new IllegalArgumentException("A cause that needs only time must name its Promise");
+      throw new IllegalArgumentException(
+          "A Cause that resolves without user action must specify a Promise, which sets its deadline");
     }
     this.need = need;
     this.promise = null;

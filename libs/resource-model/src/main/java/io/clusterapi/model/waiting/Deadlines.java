@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Judges the promise of a wait. No other class may tell a user that no action is needed. */
 final class Deadlines {
   private static final String NO_ACTION =
-      "No action is needed. If it takes too long, check the details";
+      "No action is needed. If the wait takes too long, check the object's status";
 
   private Deadlines() {}
 
@@ -38,7 +38,7 @@ final class Deadlines {
     } else if (outlook.routine() && deadline.isPresent()) {
       advice = NO_ACTION;
     } else {
-      advice = "If this persists, read its conditions";
+      advice = "If this persists, check the object's conditions";
     }
     return judged.lookFirst(advice, outlook.command());
   }

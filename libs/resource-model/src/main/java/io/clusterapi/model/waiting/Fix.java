@@ -9,29 +9,35 @@ public enum Fix {
   ResumeBySpec("To resume it"),
   ResumeByAnnotation("To resume it"),
   CancelDeletion("To cancel the deletion"),
-  ShortenField("Shorten the field named in the message"),
-  RevertField("Set the field named in the message back to its running value"),
-  CorrectTopology("Correct the variable, the patch or the extension named in the message"),
-  ReferenceServedKind("Run that provider, or reference another kind"),
-  ReferenceExistingObject("Create that object, or reference another"),
+  ShortenField("Shorten the field that is reported as too long"),
+  RevertField("Set the edited field back to the value that the cluster is still using"),
+  CorrectTopology(
+      "Correct the topology variable, ClusterClass patch or runtime extension that causes the error"),
+  ReferenceServedKind(
+      "Run the provider that implements the referenced kind, or reference another kind"),
+  ReferenceExistingObject("Create the missing object, or reference an existing one"),
   InstallCniPlugin("If the cluster has no CNI plugin, install one, such as Calico or Cilium"),
 
   // requests that a cloud cannot fulfill
   ChooseOtherCapacity("Wait for capacity, or choose another machine type, failure domain or pool"),
   CorrectTemplate("Copy the machine template, correct the copy, and reference the copy"),
-  CorrectField("Correct the field named in the message"),
-  CorrectVariable("Correct the variable that sets the field, or else the ClusterClass's template"),
-  ChooseImage("Choose an image for %s. If a machine template names it, reference a corrected copy"),
-  CorrectRenewal("Correct the machine template, and keep the Kubernetes version"),
+  CorrectField("Correct the field that the provider rejects"),
+  CorrectVariable(
+      "Correct the topology variable that sets the rejected field."
+          + " If no variable sets that field, correct the ClusterClass's template"),
+  ChooseImage(
+      "Choose an image for %s. If a machine template specifies the image, reference a"
+          + " corrected copy of the template"),
+  CorrectRenewal("Correct the machine template, without changing the Kubernetes version"),
 
   // versions
-  RestoreVersion("Set the newer version again"),
-  LowerVersion("Upgrade the control plane, or lower this version"),
+  RestoreVersion("Set the Kubernetes version back to the newer version that you had before"),
+  LowerVersion("Upgrade the control plane, or lower the version of these workers"),
   RaiseVersion("Upgrade these workers to %s"),
   EndDeferral("Remove the annotation defer-upgrade or hold-upgrade-sequence from the workers"),
 
   // rotations, and orders from a file
-  ContinueRotation("Fetch the cluster's kubeconfigs again, then continue"),
+  ContinueRotation("Fetch the cluster's kubeconfigs again, then continue the rotation"),
   DiscardOrder("To discard it"),
   ReleaseOrder("To let it run"),
 
@@ -39,15 +45,15 @@ public enum Fix {
   EndFreeze("%s end the freeze for all Clusters that it selects"),
   AddWindow("%s add a window for all Clusters that it selects"),
   Approve("To approve all changes that wait in this stage"),
-  ApproveLater("Approve the change once it is pending"),
-  ReleaseEarly("To release it ahead of the earlier stages"),
+  ApproveLater("This change will need approval. Once it is waiting for approval, approve it"),
+  ReleaseEarly("To start this change without waiting for the earlier stages"),
   ResumePolicy("To resume the rollout"),
   IncludeCluster("To include the Cluster again"),
-  SkipCluster("Fix the cause. To continue without this Cluster"),
-  SkipFailedCluster("To continue without it"),
-  CorrectPolicy("Correct the policy, or the labels of its Clusters"),
+  SkipCluster("Fix the cause. To continue the rollout without this Cluster"),
+  SkipFailedCluster("To continue the rollout without the Cluster that stopped it"),
+  CorrectPolicy("Correct the RolloutPolicy, or the labels of the Clusters that it should select"),
   CorrectGates("Correct spec.gates"),
-  WaiveFindings("To accept all findings");
+  WaiveFindings("To proceed despite all findings");
 
   private final String advice;
 

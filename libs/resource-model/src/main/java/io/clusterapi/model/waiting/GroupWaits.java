@@ -36,18 +36,21 @@ record GroupWaits(Facts facts) {
             .since(available.since());
     LastResorts resorts = new LastResorts(facts);
     if (!resorts.isApiServerSilent()) {
-      return wait.text("The control plane seems lost, but its API server may still answer")
+      return wait.text(
+              "The control plane's instances appear to be gone, but its API server may still be running")
           .detail(NO_HOST)
           .look(
-              "Do not restore etcd yet. A real loss breaks the connection within two minutes."
-                  + " Otherwise another management plane may have replaced the Machines, and only"
-                  + " one of the two may run. To see the condition RemoteConnectionProbe",
+              "Do not restore etcd yet. Watch the Cluster's RemoteConnectionProbe condition: if the"
+                  + " control plane is really lost, the connection fails within two minutes."
+                  + " If the connection keeps working, another management plane may have replaced the"
+                  + " Machines; in that case, stop one of the two management planes. To see the condition",
               Facts.kubectl("describe", facts.cluster()));
     }
     return available.find(ConditionCause.Code.ControlPlaneLost).orElseThrow().subject().isEmpty()
         ? wait.detail(NO_HOST)
             .look(
-                "Delete its Machines, so that new ones use the external etcd. To list them",
+                "Delete the control-plane Machines. Their replacements use the data in the external etcd."
+                    + " To list the Machines",
                 "kubectl get machines -n %s -l %s=%s,%s"
                     .formatted(
                         Facts.word(Facts.namespace(plane)),
@@ -55,7 +58,7 @@ record GroupWaits(Facts facts) {
                         Facts.word(Facts.name(facts.cluster())),
                         Groups.CONTROL_PLANE_LABEL))
         : resorts.offerRestore(
-            wait.detail(NO_HOST + ", and etcd with them"),
+            wait.detail(NO_HOST + ", and the etcd data is lost with them"),
             "Restore the newest snapshot",
             facts.clusterctl("snapshot restore"));
   }
@@ -81,7 +84,9 @@ record GroupWaits(Facts facts) {
     Wait wait =
         Wait.of(
                 Cause.DeletionPending,
-                Facts.title(object) + " was deleted, but its Cluster still needs it")
+                "The deletion of "
+                    + Facts.title(object)
+                    + " is pending, because its Cluster still needs it")
             .about(object)
             .since(Facts.deleted(object));
     return canBeCanceled(object)
@@ -116,14 +121,14 @@ record GroupWaits(Facts facts) {
             "CertificatesAvailable",
             Cause.CertificatesUnusable,
             "The control plane lacks usable certificates",
-            "Restore or correct the Secret named in the message")
+            "Restore or correct the Secret of the certificate that is reported as unusable")
         .or(
             () ->
                 ofControlPlane(
                     "MachinesAdopted",
                     Cause.AdoptionRefused,
                     "The control plane cannot adopt some Machines",
-                    "Correct or delete the Machines named in the message"));
+                    "Correct or delete the Machines that cannot be adopted"));
   }
 
   /** The correction passes every hold, so waiting for a hold's end would only lose time. */
@@ -135,7 +140,7 @@ record GroupWaits(Facts facts) {
             plane ->
                 Wait.of(
                         Cause.RenewalFailed,
-                        "The Machine that renews the control plane's certificates cannot start")
+                        "The new Machine needed to renew the control plane's certificates cannot start")
                     .about(plane)
                     .because(Reported.of(plane, ROLLING_OUT))
                     .fix(Fix.CorrectRenewal, facts.editSourceOf(plane)));
@@ -198,11 +203,10 @@ record GroupWaits(Facts facts) {
                         line ->
                             Wait.of(
                                     Cause.SnapshotBeforeUpgrade,
-                                    "The upgrade waits for its snapshot")
+                                    "The upgrade is waiting for an etcd snapshot")
                                 .detail(line)
                                 .look(
-                                    "If the snapshot fails, fix its SnapshotStore. To see the"
-                                        + " state of both",
+                                    "If the snapshot fails, fix its SnapshotStore. To see the state of the snapshot and the store",
                                     facts.clusterctl("snapshot list"))))
         .map(wait -> wait.about(plane).since(rolling.since()));
   }
@@ -213,11 +217,13 @@ record GroupWaits(Facts facts) {
         .filter(any -> group.at("/spec/rollout/strategy/type").asText().equals("OnDelete"))
         .map(
             rolling ->
-                Wait.of(Cause.ReplacedByHand, Facts.title(group) + " has the strategy OnDelete")
+                Wait.of(
+                        Cause.ReplacedByHand,
+                        Facts.title(group) + " uses the OnDelete rollout strategy")
                     .about(group)
                     .because(rolling)
                     .look(
-                        "Delete its old Machines one at a time. To list them",
+                        "Old Machines are replaced only when you delete them. Delete them one at a time. To list the Machines",
                         "kubectl get machines -n %s -l %s=%s"
                             .formatted(
                                 Facts.word(Facts.namespace(group)),
@@ -301,7 +307,7 @@ record GroupWaits(Facts facts) {
                         Wait.of(
                                 Cause.ScalingBlocked,
                                 Facts.title(group)
-                                    + " declares a version that cannot join the control plane")
+                                    + " declares a Kubernetes version that is too old for new Machines to join the cluster")
                             .about(group)
                             .because(rolling)
                             .fix(Fix.RaiseVersion, facts.editSourceOf(group), running)));

@@ -25,7 +25,7 @@ final class ImageWaits {
     Wait wait =
         Wait.of(
                 Cause.ImageMismatch,
-                "The image %sof %s has a different Kubernetes version"
+                "The image %sof %s has a different Kubernetes version than the Machine's spec.version"
                     .formatted(image.map(name -> name + " ").orElse(""), who))
             .about(machine)
             .fix(Fix.ChooseImage, facts.editSourceOf(machine), declared);
@@ -40,8 +40,8 @@ final class ImageWaits {
         .map(
             any ->
                 wait.detail(
-                        "Its Node has not joined, and the image name indicates a different minor"
-                            + " version")
+                        "The Machine's Node has not joined, and the image name indicates a different minor"
+                            + " version than the Machine's spec.version")
                     .since(Facts.created(machine)));
   }
 }

@@ -27,9 +27,9 @@ final class MachineWaits {
   private static final String WHO = "{machine}";
 
   private static final String RESTART_KUBELET =
-      "Check its instance, and restart the kubelet there, which registers the Node again. To see"
-          + " the instance's addresses";
-  private static final String GIVE_UP = "If that does not help, delete the Machine";
+      "Check the Machine's instance, and restart the kubelet on it so that the Node registers again."
+          + " To see the instance's addresses";
+  private static final String GIVE_UP = "If the problem remains, delete the Machine";
 
   private record Entry(ObjectNode machine, Optional<ObjectNode> host, Wait answer) {}
 
@@ -204,7 +204,7 @@ final class MachineWaits {
                     .about(subject)
                     .because(fault)
                     .look(
-                        "Create or correct what the message names. To see the configuration",
+                        "Create or correct the object or field that the error refers to. To see the bootstrap configuration",
                         Facts.kubectl("describe", config.orElseThrow())));
   }
 
@@ -229,7 +229,8 @@ final class MachineWaits {
                 .map(limit -> wait.detail(check.sentence() + ". " + limit.sentence()));
     return blocked.map(
         found ->
-            resorts.offerDeletion(found, machine, "Repair its instance, or delete the Machine"));
+            resorts.offerDeletion(
+                found, machine, "Repair the Machine's instance, or delete the Machine"));
   }
 
   private Optional<Wait> broken(ObjectNode machine) {
@@ -251,7 +252,7 @@ final class MachineWaits {
               .because(check);
       return Optional.of(
           resorts.offerDeletion(
-              unhealthy, machine, "If its owner does not replace it, delete the Machine"));
+              unhealthy, machine, "If the Machine is not replaced automatically, delete it"));
     }
     // machine-svc also counts a host that is no longer ready after its Node has joined.
     return Optional.of(fault)
@@ -263,7 +264,7 @@ final class MachineWaits {
                     .about(machine)
                     .detail(fault.withReason())
                     .since(fault.since())
-                    .look("Repair its instance. To see which one", look))
+                    .look("Repair the Machine's instance. To identify the instance", look))
         .map(wait -> resorts.offerDeletionIfLasting(wait, fault, machine, GIVE_UP));
   }
 
@@ -277,18 +278,18 @@ final class MachineWaits {
     Wait wait;
     if (!bootstrap.isTrue()) {
       wait =
-          Wait.of(Cause.BootstrapDataPending, WHO + " waits for its bootstrap data")
+          Wait.of(Cause.BootstrapDataPending, WHO + " is waiting for its bootstrap data")
               .because(bootstrap)
               .unattended(bootstrap.isRoutine(), look);
     } else if (!infrastructure.isTrue()) {
       Reported step = host.flatMap(Waits::findStep).orElse(infrastructure);
       wait =
-          Wait.of(Cause.HostPending, WHO + " waits for its instance to start and boot")
+          Wait.of(Cause.HostPending, WHO + " is waiting for its instance to start and boot")
               .because(step)
               .unattended(step.isRoutine(), look);
     } else {
       wait =
-          Wait.of(Cause.NodePending, WHO + " waits for its Node to join")
+          Wait.of(Cause.NodePending, WHO + " is waiting for its Node to join")
               .because(Reported.of(machine, "NodeHealthy"))
               .unattended(true, look);
     }
@@ -297,7 +298,8 @@ final class MachineWaits {
 
   private static Wait joined(ObjectNode machine) {
     String look = Facts.kubectl("describe", machine);
-    Wait wait = Wait.of(Cause.NodeNotReady, WHO + " waits for its Node to be ready").about(machine);
+    Wait wait =
+        Wait.of(Cause.NodeNotReady, WHO + " is waiting for its Node to be ready").about(machine);
     Optional<Reported> unmet =
         Stream.of("InfrastructureReady", "NodeReady", "NodeHealthy")
             .flatMap(type -> Reported.unmet(machine, type).stream())
@@ -330,13 +332,13 @@ final class MachineWaits {
                       : "pre-terminate.");
           case SuccessorPending -> kept(machine);
           case Draining ->
-              Wait.of(Cause.Draining, WHO + " waits for the Pods to leave its Node")
+              Wait.of(Cause.Draining, WHO + " is waiting for its Node to be drained")
                   .look(
                       "If Pods remain, add capacity for them, or relax their disruption budget",
                       look);
           case VolumesAttached ->
-              Wait.of(Cause.VolumesAttached, WHO + " waits for its volumes to detach")
-                  .look("If they stay attached, check the cluster's CSI driver", look);
+              Wait.of(Cause.VolumesAttached, WHO + " is waiting for its volumes to detach")
+                  .look("If the volumes stay attached, check the cluster's CSI driver", look);
           default ->
               deleting.isRoutine()
                   ? deleting(machine)
@@ -353,11 +355,15 @@ final class MachineWaits {
     return Reported.of(machine, "NodeReady").cause() == Cause.NodeLost && resorts.isAlone()
         ? Wait.of(
                 Cause.SuccessorBlocked,
-                WHO + " is deleted, but no replacement can join while its Node is lost")
+                WHO
+                    + " has lost its Node and is being deleted, but a replacement cannot join a control plane"
+                    + " that has no Node")
             .look(RESTART_KUBELET, look)
         : Wait.of(
                 Cause.SuccessorPending,
-                WHO + " is kept until the control plane can safely remove it")
+                "The deletion of "
+                    + WHO
+                    + " is delayed until the control plane can safely remove the Machine")
             .unattended(true, look);
   }
 
@@ -374,7 +380,7 @@ final class MachineWaits {
                 resorts.offerSkipOfHook(
                     Wait.of(Cause.DeletionHook, "A hook is blocking the deletion of " + WHO)
                         .look(
-                            "Wait for the owner of the hook. To see the Machine",
+                            "Wait until the hook's owner removes the hook. To see the Machine",
                             Facts.kubectl("describe", machine)),
                     machine,
                     hook))

@@ -72,7 +72,7 @@ final class NetworkWaits {
                                 .about(machine)
                                 .because(ready)
                                 .look(
-                                    "Fix the problem described in the message. To list all charts",
+                                    "Fix the error that the Helm release reports. To list all charts",
                                     listReleases()))
                     .stream())
         .findFirst();
@@ -82,7 +82,9 @@ final class NetworkWaits {
   Wait adviseOnJoin(Wait wait) {
     return wait.cause() == Cause.NodePending && !worksSomewhere && !namedPlugin().isEmpty()
         ? wait.look(
-            "The Node may need the cloud controller manager. To list the charts", listReleases())
+            "The Node may be unable to join until the cloud controller manager runs."
+                + " To list the cluster's Helm charts",
+            listReleases())
         : wait;
   }
 
@@ -97,7 +99,7 @@ final class NetworkWaits {
   }
 
   Optional<Wait> findStarting(ObjectNode machine, String who) {
-    return find(machine, Cause.NodeNotReady, who + " waits for a CNI plugin on its Node");
+    return find(machine, Cause.NodeNotReady, who + " is waiting for a CNI plugin on its Node");
   }
 
   private Optional<Wait> find(ObjectNode machine, Cause cause, String text) {

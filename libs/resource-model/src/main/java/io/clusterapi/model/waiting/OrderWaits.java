@@ -77,7 +77,10 @@ record OrderWaits(Facts facts) {
 
   private Wait ofHeld(ObjectNode order) {
     Wait wait =
-        Wait.of(Cause.OrderHeld, Facts.title(order) + " was imported from a file, and is held")
+        Wait.of(
+                Cause.OrderHeld,
+                Facts.title(order)
+                    + " was imported from a file, and does not run until you allow it to")
             .about(order)
             .since(Facts.created(order))
             .fix(Fix.DiscardOrder, Facts.kubectl("delete", order));

@@ -14,39 +14,53 @@ final class Pauses {
     Reported paused = Reported.of(cluster, "Paused");
     if (paused.reason().equals(DatabaseState.REASON)) {
       return Optional.of(
-          Wait.of(Cause.HeldAfterRestore, "All clusters are held, because the database went back")
+          Wait.of(
+                  Cause.HeldAfterRestore,
+                  "All clusters are on hold, because the management plane's database went back to an earlier state")
               .about(cluster)
-              .detail("Its latest changes may be lost, and no service changes or repairs it")
+              .detail(
+                  "The latest changes to objects may be lost, and the management plane does not change or"
+                      + " repair this cluster while it is on hold")
               .since(paused.since())
               .look(
-                  "An administrator must run %s. To see what was found"
+                  "An administrator must run %s. To see why the clusters are on hold"
                       .formatted(DatabaseState.COMMAND),
                   HELD_CLUSTERS));
     }
     if (paused.cause() == Cause.HeldAfterRestore) {
       return Optional.of(
-          Wait.of(Cause.HeldAfterRestore, "The restored management plane holds this cluster")
+          Wait.of(
+                  Cause.HeldAfterRestore,
+                  "This cluster is on hold after a restore of the management plane")
               .about(cluster)
-              .detail("No service changes or repairs it, and its status is that of the backup")
+              .detail(
+                  "While the cluster is on hold, the management plane does not change or repair it, and"
+                      + " the status shown comes from the backup")
               .since(paused.since())
               .look(
-                  "An administrator must release it. To see how it differs from the backup",
+                  "An administrator must release the cluster from its hold."
+                      + " To see how the cluster differs from the backup",
                   HELD_CLUSTERS));
     }
     if (paused.cause() == Cause.ManagedElsewhere) {
       return Optional.of(
           Wait.of(Cause.ManagedElsewhere, "Another management plane manages this cluster")
               .about(cluster)
-              .detail(paused.message() + ". No service here changes it, and its status is outdated")
+              .detail(
+                  paused.message()
+                      + ". This management plane does not change the cluster, and the status shown is outdated")
               .since(paused.since())
               .look(
-                  "Use that management plane. If it is gone, an administrator can run clusterctl"
-                      + " restore --take-back. To list the held clusters",
+                  "Use the other management plane."
+                      + " If it no longer exists, an administrator can run clusterctl restore --take-back."
+                      + " To list the clusters that are on hold",
                   HELD_CLUSTERS));
     }
     return find(
         cluster,
-        Wait.of(Cause.Paused, "Paused").detail("No service changes or repairs this cluster"));
+        Wait.of(Cause.Paused, "Paused")
+            .detail(
+                "The management plane does not change or repair this cluster while it is paused"));
   }
 
   static Optional<Wait> ofObject(JsonNode object) {

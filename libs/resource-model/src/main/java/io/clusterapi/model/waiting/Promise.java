@@ -10,7 +10,7 @@ enum Promise {
   DELETION(
       120,
       "the provider, which deletes the cloud resources",
-      "Check that the provider runs, and that nothing else uses the cluster's cloud resources"),
+      "Check that the provider is running, and that nothing else uses the cluster's cloud resources"),
   RESTORE(
       120,
       "controlplane-svc and the new control-plane Machine",
@@ -22,15 +22,15 @@ enum Promise {
   CLOUD(
       120,
       "the provider and its cloud",
-      "Check that the provider runs, and look up the resource in the cloud"),
+      "Check that the provider is running, and look up the resource in the cloud"),
   BOOTSTRAP_DATA(
       30,
       "the bootstrap provider",
-      "Check that controlplane-svc runs, and read the Machine's bootstrap configuration"),
+      "Check that controlplane-svc is running, and read the Machine's bootstrap configuration"),
   INSTANCE(
       90,
       "the provider and its cloud",
-      "Check that the provider runs, and look up the instance in the cloud"),
+      "Check that the provider is running, and look up the instance in the cloud"),
   // Not every cloud reports a failed boot, and kubeadm gives up sooner than this.
   JOIN(
       30,
@@ -48,9 +48,10 @@ enum Promise {
       "Find the component that is not healthy, and read its log"),
   REPLACEMENT(
       30,
-      "the Machines with which a health check replaces unhealthy ones",
-      "Replacing the Machines does not help. Read the boot log of a new instance, check its image"
-          + " and its network, and compare the health check's timeouts with the time to boot"),
+      "the new Machines that replace unhealthy Machines",
+      "The replacement Machines are not becoming healthy either."
+          + " Read the boot log of a new instance, check its image and its network, and compare the"
+          + " health check's timeouts with the time to boot"),
   SUCCESSOR(
       120,
       "controlplane-svc, which creates the replacement",
@@ -63,30 +64,30 @@ enum Promise {
   MACHINE_DELETION(
       90,
       "machine-svc and the provider",
-      "Check that both services run, and look for a finalizer or a hook that remains"),
+      "Check that machine-svc and the provider are running, and look for a finalizer or a hook that remains"),
   WORKERS(
       60,
       "machine-svc, which creates and deletes Machines",
-      "Check that machine-svc and the provider run, and read the object's conditions"),
+      "Check that machine-svc and the provider are running, and read the object's conditions"),
   CONTROL_PLANE(
       60,
       "the control plane's controller",
-      "Check that controlplane-svc or the control plane's provider runs, and read the object's"
-          + " conditions"),
+      "Check that controlplane-svc or the control plane's provider is running, and read the"
+          + " object's conditions"),
   TOPOLOGY(
       60,
       "cluster-svc, which applies the topology",
-      "Check that cluster-svc runs, and read the condition TopologyReconciled"),
+      "Check that cluster-svc is running, and read the TopologyReconciled condition"),
   SNAPSHOT(60, "controlplane-svc and the SnapshotStore", "Read the state of the snapshot"),
   ROTATION(
       120,
       "controlplane-svc and the owners of the Machines",
-      "Read what the rotation's step is waiting for"),
-  PREFLIGHT(30, "cluster-svc, which runs the checks", "Check that cluster-svc runs"),
+      "Check what the current step of the rotation is waiting for"),
+  PREFLIGHT(30, "cluster-svc, which runs the checks", "Check that cluster-svc is running"),
   STATUS(
       15,
       "the services that report the status",
-      "Check that all services run and reach Kafka, and read the object's conditions");
+      "Check that all services are running and can reach Kafka, and read the object's conditions");
 
   private final Duration limit;
   private final String responsible;

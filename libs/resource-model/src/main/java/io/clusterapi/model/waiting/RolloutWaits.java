@@ -110,7 +110,8 @@ final class RolloutWaits {
                     .map(
                         any ->
                             unhealthyWorkloads(
-                                policyTitle() + " waits for the Cluster's WorkloadChecks")));
+                                policyTitle()
+                                    + " is waiting for the Cluster's WorkloadChecks to pass")));
   }
 
   private Wait unhealthyWorkloads(String summary) {
@@ -118,7 +119,8 @@ final class RolloutWaits {
         .about(facts.cluster())
         .because(Reported.of(facts.cluster(), Clearance.CONDITION))
         .look(
-            "Fix that workload, or revert the change that broke it. To read the rules",
+            "Fix the workload that fails the check, or revert the change that broke it."
+                + " To read the WorkloadChecks' rules",
             "kubectl get workloadchecks -o yaml -n " + Facts.word(metadata.getNamespace()));
   }
 
@@ -132,7 +134,7 @@ final class RolloutWaits {
         .because(condition)
         .detail(
             condition.status().isEmpty()
-                ? "The Cluster does not have this condition"
+                ? "The Cluster does not report the condition that the RolloutPolicy requires"
                 : condition.withReason())
         .fix(Fix.SkipCluster, facts.clusterctl("rollout skip"));
   }
@@ -146,7 +148,7 @@ final class RolloutWaits {
                         warning ->
                             Wait.of(
                                     Cause.GateUnknown,
-                                    policyTitle() + " has a gate that cannot pass")
+                                    policyTitle() + " has a health gate that cannot pass")
                                 .about(policy)
                                 .because(warning)
                                 .fix(Fix.CorrectGates, Facts.kubectl("edit", policy))));
@@ -239,7 +241,7 @@ final class RolloutWaits {
   /** Begins a sentence that ends with a change of the window. */
   private String adviseOnWaiting() {
     return findExpiryWarning()
-        .map(any -> "If certificates expire before then, do not wait, but")
+        .map(any -> "If the certificates expire before the window opens, do not wait. Instead,")
         .orElse("Wait until then, or");
   }
 
@@ -263,7 +265,7 @@ final class RolloutWaits {
         wait.about(reference(WINDOW, name))
             .detail(
                 withExpiry(
-                    "%s %s holds the replacements until %s"
+                    "%s %s delays Machine replacements until %s"
                         .formatted(WINDOW, names, calendar.nextOpening(now))))
             .fix(
                 freeze.isPresent() ? Fix.EndFreeze : Fix.AddWindow,
@@ -313,7 +315,9 @@ final class RolloutWaits {
         Facts.word(problem.path("name").asText())
             + " -n "
             + Facts.word(problem.path("namespace").asText());
-    return wait.look("See what is blocking that Cluster", "clusterctl describe cluster " + culprit)
+    return wait.look(
+            "See what is blocking the Cluster that stopped the rollout",
+            "clusterctl describe cluster " + culprit)
         .fix(Fix.SkipFailedCluster, "clusterctl rollout skip " + culprit);
   }
 
@@ -343,7 +347,7 @@ final class RolloutWaits {
     return policyKey.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Wait.of(Cause.Turn, held + " until its turn in " + stageTitle())
+            Wait.of(Cause.Turn, held + " until the rollout reaches this Cluster in " + stageTitle())
                 .about(reference(POLICY, policyName()))
                 .look("See the stages", onPolicy("clusterctl rollout status", "")));
   }
@@ -367,7 +371,7 @@ final class RolloutWaits {
   private Wait turn(String held, String says) {
     String ahead =
         policy().map(policy -> Reported.of(policy, Progress.READY).sentence()).orElse("");
-    return Wait.of(Cause.Turn, held + " until its turn")
+    return Wait.of(Cause.Turn, held + " until the rollout reaches this Cluster")
         .about(reference(POLICY, policyName()))
         .detail(ahead.isEmpty() ? says : says + ". The rollout is at " + ahead)
         .fix(Fix.ReleaseEarly, facts.clusterctl("rollout release"));
@@ -408,7 +412,7 @@ final class RolloutWaits {
       return "The credential rotation";
     }
     return change.version() == null || change.version().isEmpty()
-        ? "A change of %d machine%s".formatted(change.machines(), change.machines() == 1 ? "" : "s")
+        ? "A change to %d machine%s".formatted(change.machines(), change.machines() == 1 ? "" : "s")
         : "The upgrade to " + change.version();
   }
 

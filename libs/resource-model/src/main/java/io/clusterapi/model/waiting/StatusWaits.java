@@ -43,7 +43,8 @@ record StatusWaits(Facts facts) {
 
   /** The answer for a state that no rule knows. */
   static Wait unexplained(JsonNode object, String who, Reported condition) {
-    return Wait.of(Cause.Unexplained, "The state of " + who + " has no known explanation")
+    return Wait.of(
+            Cause.Unexplained, "The reason for the state of " + who + " could not be determined")
         .about(object)
         .detail(
             "%s is %s with the reason %s"
@@ -64,7 +65,9 @@ record StatusWaits(Facts facts) {
                         published ->
                             Wait.of(
                                     Cause.NotPublished,
-                                    Facts.title(object) + " cannot be sent to the other services")
+                                    "The state of "
+                                        + Facts.title(object)
+                                        + " cannot be published to the other services")
                                 .about(object)
                                 .because(published)
                                 .fix(Fix.ShortenField, Facts.kubectl("edit", object))))
@@ -102,8 +105,8 @@ record StatusWaits(Facts facts) {
           wait.detail("No controller has reported on this Cluster")
               .expecting(Promise.STATUS)
               .look(
-                  "If this persists, check that cluster-svc runs. A restored management plane"
-                      + " may also hold the cluster. To list the held clusters",
+                  "If this persists, check that cluster-svc is running."
+                      + " The cluster may also be on hold after a restore of the management plane. To list the clusters that are on hold",
                   Pauses.HELD_CLUSTERS));
     }
     // Once the control plane has run, no rule has found any work that would end this.

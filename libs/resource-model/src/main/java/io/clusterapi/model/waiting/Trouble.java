@@ -130,10 +130,13 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
           case HostStopped -> {
             Wait stopped =
                 Wait.of(cause, "The instance of " + who + " is stopped")
-                    .look("Start the instance in the cloud. To see which one", look);
+                    .look("Start the instance in the cloud. To identify the instance", look);
             yield machine
                 ? resorts.offerDeletionIfLasting(
-                    stopped, condition, subject, "If it cannot be started, delete the Machine")
+                    stopped,
+                    condition,
+                    subject,
+                    "If the instance cannot be started, delete the Machine")
                 : stopped;
           }
           case HostGone ->
@@ -141,9 +144,9 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
                   ? resorts.offerDeletion(
                       Wait.of(cause, "The instance of " + who + " is gone"),
                       subject,
-                      "To have it replaced, delete the Machine")
+                      "To replace the lost instance, delete the Machine")
                   : Wait.of(cause, "A cloud resource of " + who + " is gone")
-                      .look("To see which one", look);
+                      .look("To identify the resource", look);
           case KindNotServed ->
               Wait.of(cause, "No provider serves a kind that " + who + " references")
                   .fix(Fix.ReferenceServedKind, facts.editSourceOf(subject));
@@ -176,12 +179,13 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
   /** kubeadm blames the kubelet when an API server cannot start. */
   private static Wait adviseOnBootstrap(Wait wait, JsonNode subject, Facts facts) {
     if (!Facts.kind(subject).equals("Machine")) {
-      return wait.look("Correct the step that failed", Facts.kubectl("describe", subject));
+      return wait.look(
+          "Correct the bootstrap step that failed", Facts.kubectl("describe", subject));
     }
     LastResorts resorts = new LastResorts(facts);
     if (!MachineWaits.isControlPlane(subject)) {
       return resorts.offerDeletion(
-          wait, subject, "Correct the step that failed, then delete the Machine");
+          wait, subject, "Correct the bootstrap step that failed, then delete the Machine");
     }
     Wait advised =
         resorts.offerDeletion(

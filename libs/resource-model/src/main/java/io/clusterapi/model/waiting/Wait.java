@@ -52,7 +52,8 @@ public record Wait(
   public record Step(String text, String command, Effect effect, Fix fix) {
     public Step {
       if ((effect == Effect.Fix) != (fix != null)) {
-        throw new IllegalArgumentException("Exactly the steps that fix must name their Fix");
+        throw new IllegalArgumentException(
+            "A step must specify a Fix if, and only if, its effect is Fix");
       }
       text = clean(text);
       command = clean(command);

@@ -246,9 +246,9 @@ public final class Waits {
         switch (topology.cause()) {
           case ClassNotReady ->
               Optional.of(
-                  Wait.of(Cause.ClassNotReady, "The cluster waits for ClusterClass " + name)
+                  Wait.of(Cause.ClassNotReady, "The cluster is waiting for ClusterClass " + name)
                       .look(
-                          "Create or correct the class, or reference another",
+                          "Create or correct the ClusterClass, or reference another ClusterClass",
                           Facts.kubectl("describe", "ClusterClass", name, namespace)));
           case TopologyFailed ->
               Optional.of(
@@ -279,7 +279,8 @@ public final class Waits {
         .about(cluster)
         .because(condition)
         .look(
-            "Do what the hook's extension or annotation requires. To see the hook",
+            "Complete the task that the hook is waiting for."
+                + " The extension or annotation that defines the hook determines that task. To see the hook",
             Facts.kubectl("describe", cluster));
   }
 
@@ -289,7 +290,8 @@ public final class Waits {
             step ->
                 TOPOLOGY_STEPS.contains(step.reason())
                     ? Wait.of(
-                            Cause.Replacing, "The cluster waits for the next step of its topology")
+                            Cause.Replacing,
+                            "The cluster is waiting for the next step of its topology to be applied")
                         .about(cluster)
                         .because(step)
                         .expecting(Promise.TOPOLOGY)
@@ -349,7 +351,7 @@ public final class Waits {
     if (!step.isRoutine() && Reported.of(cluster, "ControlPlaneInitialized").isTrue()) {
       return StatusWaits.unexplained(object, Facts.title(object), step);
     }
-    return Wait.of(Cause.CloudAtWork, Facts.title(object) + " waits for the cloud")
+    return Wait.of(Cause.CloudAtWork, Facts.title(object) + " is waiting for the cloud")
         .about(object)
         .because(step)
         .unattended(step.isRoutine(), Facts.kubectl("describe", object));

@@ -156,7 +156,7 @@ class ManifestsTest {
     assertThat(refused("- a\n- b\n")).hasMessageContaining("but found a list");
     assertThat(refused("kind: Cluster\n"))
         .hasMessage(
-            "document 1, line 1, column 1: apiVersion is missing: every object starts with it, for example \"apiVersion: cluster.x-k8s.io/v1beta2\"");
+            "document 1, line 1, column 1: apiVersion is missing: every object needs this field, for example \"apiVersion: cluster.x-k8s.io/v1beta2\"");
     assertThat(refused("apiVersion: v1\nkind: 3\n"))
         .hasMessageContaining("kind must be text such as Cluster but is a number");
     assertThat(refused("apiVersion: v1\nkind: List\nitems: [3]\n"))

@@ -25,7 +25,7 @@ class HeldEditsTest {
   void theRunningVersionDecidesAndNotTheDeclaredVersion() {
     assertThat(edit("/spec", "version", "v1.35.3")).isEmpty();
     assertThat(edit("/spec", "version", "v1.34.1")).isEmpty();
-    assertThat(edit("/spec", "version", "v1.33.9")).contains("v1.33.9 will be held");
+    assertThat(edit("/spec", "version", "v1.33.9")).contains("v1.33.9 will not be rolled out");
 
     old.withObject("/spec").put("version", "v1.35.3");
     assertThat(edit("/spec", "version", "v1.34.6")).isEmpty();

@@ -104,13 +104,19 @@ public final class Origins {
   public List<Origin> of(String path) {
     JsonNode value = values.get(path);
     if (value == null) {
-      return List.of(new Origin("other", "a default, or set outside the topology; left unchanged"));
+      return List.of(
+          new Origin(
+              "other",
+              "this value is a default or was set outside the topology; the topology does not change it"));
     }
     return findSetting(path, value)
         .map(List::of)
         .or(() -> template.flatMap(source -> traceTemplate(source, path, value)))
         .orElse(
-            List.of(new Origin("topology", "a name or label that links the Cluster's objects")));
+            List.of(
+                new Origin(
+                    "topology",
+                    "a name or label that the topology sets to link the Cluster's objects")));
   }
 
   private Optional<Origin> findSetting(String path, JsonNode value) {

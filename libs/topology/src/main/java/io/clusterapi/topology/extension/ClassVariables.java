@@ -55,7 +55,7 @@ public final class ClassVariables {
                         .getGeneration()
                         .equals(found.getObservedGeneration()));
     return ready.isEmpty()
-        ? Optional.of(name + " waits for the variables of its extensions")
+        ? Optional.of(name + " is waiting for its runtime extensions to report their variables")
         : ready
             .filter(found -> !found.getStatus().equals(Conditions.TRUE))
             .map(found -> name + ": " + found.getMessage());

@@ -61,7 +61,8 @@ public final class ExternalPatches {
     private static final long serialVersionUID = 1L;
 
     public Unanswered() {
-      super("the plan needs the answer of a runtime extension", null, false, false);
+      super(
+          "the topology cannot be planned until a runtime extension responds", null, false, false);
     }
   }
 
@@ -128,9 +129,9 @@ public final class ExternalPatches {
       List<JsonNode> patches = byUid.get(item.path("uid").asText());
       if (patches == null) {
         throw new ExtensionFailure(
-            "items[].uid: expected a uid of the request, found \""
+            "items[].uid: expected the uid of an item in the request, found \""
                 + Answers.shorten(item.path("uid").asText())
-                + '"');
+                + "\"");
       }
       patches.add(item);
     }

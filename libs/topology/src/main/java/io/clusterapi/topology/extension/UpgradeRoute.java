@@ -54,7 +54,8 @@ public record UpgradeRoute(List<String> controlPlane, List<String> workers) {
     stops.addAll(controlPlane);
     if (!stops.stream().filter(workers::contains).toList().equals(workers)) {
       throw new ExtensionFailure(
-          "workersUpgrades: expected versions of the control plane, in its order, found "
+          "workersUpgrades: expected only versions from the control plane's upgrade path, in the"
+              + " same order, found "
               + Answers.shorten(workers.toString()));
     }
     return new UpgradeRoute(controlPlane, workers);

@@ -61,7 +61,7 @@ public final class HealthExpressionRules {
           "must be a CEL expression such as node.has_condition_since('Ready', 'False', '5m'): "
               + e.getMessage());
     } catch (LimitExceeded e) {
-      return Optional.of("costs too much: " + e.getMessage());
+      return Optional.of("is too expensive to evaluate: " + e.getMessage());
     }
   }
 

@@ -97,7 +97,7 @@ public final class ObjectExpression {
       return Optional.of(
           "must be a CEL expression such as object.status.phase == 'Ready': " + e.getMessage());
     } catch (LimitExceeded e) {
-      return Optional.of("costs too much: " + e.getMessage());
+      return Optional.of("is too expensive to evaluate: " + e.getMessage());
     }
   }
 
@@ -118,7 +118,7 @@ public final class ObjectExpression {
           && program.tree().getType(node.call().args().get(0).id()).orElseThrow()
               instanceof OptionalType) {
         throw new CelFailure(
-            "write .? only once in a path, since it covers the rest, as in"
+            "write .? only once in a path, since it also applies to the fields that follow, as in"
                 + " object.?status.phase.orValue('')");
       }
     }

@@ -67,8 +67,8 @@ public final class BoundedPattern {
   private static void requireSmall(long size, int depth) {
     if (size > MAX_SIZE || depth > MAX_DEPTH) {
       throw new LimitExceeded(
-          ("a regular expression exceeds the limit of %d characters, with its repetitions expanded,"
-                  + " or of %d nested groups")
+          ("a regular expression is too large: the limits are %d characters (after expanding"
+                  + " repetitions) and %d nested groups")
               .formatted(MAX_SIZE, MAX_DEPTH));
     }
   }

@@ -84,7 +84,7 @@ public final class Budget {
     }
     if (isSpent()) {
       throw new LimitExceeded(
-          "exceeds the limit of %d million units of work for %s; use fewer or shorter loops"
+          "exceeds the evaluation cost limit of %d million units of work for %s; use fewer or shorter loops"
               .formatted(maxWork / 1_000_000, holder));
     }
   }

@@ -196,7 +196,7 @@ public final class ClassPatches {
           rendered.absent().stream()
               .map(
                   absent ->
-                      "patch %s, %s: line %d: %s has no value, so a placeholder was written"
+                      "patch %s, %s: line %d: %s has no value, so the template's output contains a placeholder instead"
                           .formatted(patch.name, field, absent.line(), absent.expression()))
               .toList();
       return new Value(

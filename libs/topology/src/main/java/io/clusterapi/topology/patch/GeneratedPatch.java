@@ -52,7 +52,7 @@ final class GeneratedPatch {
       throw new PatchFailure(
           patch.name,
           field,
-          "patchType: expected JSONPatch with a list or JSONMergePatch with an object",
+          "patchType: expected JSONPatch if the patch is a list, or JSONMergePatch if the patch is an object",
           null);
     }
     List<PatchStep> steps = new ArrayList<>();
@@ -65,7 +65,8 @@ final class GeneratedPatch {
         throw new PatchFailure(
             patch.name,
             field,
-            "expected remove, or add or replace with a value, and a path of at most "
+            "each patch operation must be add, replace or remove; add and replace require a value,"
+                + " and a path may have at most "
                 + MAX_PATH
                 + " characters",
             null);

@@ -21,8 +21,9 @@ record GlobalPools(Set<String> allowed) {
       throw new PatchFailure(
           step.patch(),
           step.field(),
-          "the patch adds a GlobalInClusterIPPool to addressesFromPools that the template does not"
-              + " reference; reference the pool in the template, or use an InClusterIPPool",
+          "the patch adds a GlobalInClusterIPPool to addressesFromPools, which is allowed only if"
+              + " the unpatched template already references that pool; reference the pool in the"
+              + " template, or use an InClusterIPPool",
           null);
     }
   }

@@ -57,7 +57,7 @@ public final class ClassInUse {
     String text = "ClusterClass " + cluster.getSpec().topology.classRef.name + " does not exist";
     return namespace(cluster).equals(clusterNamespace)
         ? text
-        : "%s in %s, or its annotation %s does not list %s"
+        : "%s in namespace %s, or its annotation %s does not list namespace %s"
             .formatted(
                 text, namespace(cluster), TopologyLabels.ALLOWED_NAMESPACES, clusterNamespace);
   }

@@ -34,7 +34,8 @@ final class ClusterObjects {
     String templateKind = template.path("kind").asText();
     if (!templateKind.equals(reference.kind + "Template")) {
       throw new TopologyFailure(
-          "the Cluster has a %s, but its ClusterClass has a %s: choose a class with the same kinds"
+          ("the Cluster uses the kind %s, but its ClusterClass uses a %s: choose a class whose"
+                  + " templates match the Cluster's kinds")
               .formatted(reference.kind, templateKind));
     }
     JsonNode inner = template.at("/spec/template");

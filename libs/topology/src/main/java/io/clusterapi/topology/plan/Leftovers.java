@@ -64,7 +64,7 @@ record Leftovers(List<Unwanted> unwanted, boolean waits) {
             new Unwanted(
                 workers.getKind(),
                 workers.getMetadata().getName(),
-                "spec.topology no longer has it"));
+                "the worker group was removed from spec.topology"));
       }
     }
     for (String check : current.healthChecks()) {
@@ -73,7 +73,7 @@ record Leftovers(List<Unwanted> unwanted, boolean waits) {
             new Unwanted(
                 "MachineHealthCheck",
                 check,
-                "neither the ClusterClass nor spec.topology defines it"));
+                "neither the ClusterClass nor spec.topology defines this health check"));
       }
     }
     for (ObjectNode template : current.templates()) {

@@ -44,7 +44,7 @@ record PoolPart(
         .orElseThrow(
             () ->
                 new TopologyFailure(
-                    "%s.class: the ClusterClass has no class %s; it has %s"
+                    "%s.class: the ClusterClass has no class %s; it defines %s"
                         .formatted(
                             path(entry),
                             entry.className,
@@ -129,7 +129,8 @@ record PoolPart(
             .orElseGet(() -> TopologyNames.instanceOf(template, name()));
     if (!template.kind.equals(reference.kind + "Template")) {
       throw new TopologyFailure(
-          "%s: the pool has a %s, but the class %s has a %s; add an entry with another name, and remove this one"
+          ("%s: the existing pool has the infrastructure kind %s, which cannot change, but the"
+                  + " class %s has a template of kind %s; add a pool entry with another name, and remove this entry")
               .formatted(path(topology), reference.kind, definition.className, template.kind));
     }
     return reference;

@@ -67,13 +67,17 @@ public record TopologyCatchUp(
     for (TopologyPlan.Unwanted unwanted : last.delete()) {
       find(unwanted.kind(), unwanted.name())
           .filter(TopologyCatchUp::isGroup)
-          .ifPresent(group -> addLosses(group, false, "the topology lacks this group", losses));
+          .ifPresent(
+              group ->
+                  addLosses(
+                      group, false, "the Machine's worker group is not in spec.topology", losses));
     }
     for (ObjectNode desired : last.apply()) {
       findGroup(desired)
           .filter(group -> !version(group).equals(version(desired)))
           .ifPresent(
-              group -> addLosses(group, true, "the topology wants " + version(desired), losses));
+              group ->
+                  addLosses(group, true, "spec.topology requires " + version(desired), losses));
     }
     return losses;
   }

@@ -44,7 +44,7 @@ record WorkersPart(
         .orElseThrow(
             () ->
                 new TopologyFailure(
-                    "%s.class: the ClusterClass has no class %s; it has %s"
+                    "%s.class: the ClusterClass has no class %s; it defines %s"
                         .formatted(
                             path(entry),
                             entry.className,

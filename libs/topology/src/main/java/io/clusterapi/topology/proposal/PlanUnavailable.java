@@ -8,7 +8,7 @@ public final class PlanUnavailable extends ProposalRefused {
   private static final long serialVersionUID = 1L;
 
   private PlanUnavailable(String why) {
-    super(why, "The Cluster's events show each plan once it is applied.");
+    super(why, "After you apply the change, the Cluster's events show what the topology changed.");
   }
 
   static PlanUnavailable ofExternal(String part) {
@@ -21,6 +21,6 @@ public final class PlanUnavailable extends ProposalRefused {
   static PlanUnavailable ofForeignKind(String kind) {
     return new PlanUnavailable(
         kind
-            + " is not a built-in kind, and a preview does not read objects of foreign providers.");
+            + " is not a built-in kind, and a preview does not read objects of foreign (third-party) providers.");
   }
 }

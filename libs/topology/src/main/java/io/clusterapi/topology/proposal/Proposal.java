@@ -263,6 +263,6 @@ public final class Proposal {
   }
 
   private static ProposalRefused refused(String why) {
-    return new ProposalRefused(why + ".", "Correct it and run the command again.");
+    return new ProposalRefused(why + ".", "Correct the manifest and run the command again.");
   }
 }

@@ -56,7 +56,8 @@ final class Evaluator {
     budget.spend(Budget.STEP);
     if (++depth > MAX_DEPTH) {
       throw new TemplateFailure(
-          currentLine, "includes itself or exceeds the limit of " + MAX_DEPTH + " nested blocks");
+          currentLine,
+          "the template includes itself or exceeds the limit of " + MAX_DEPTH + " nested blocks");
     }
     int declared = variables.size();
     Flow flow = Flow.NEXT;
@@ -83,7 +84,7 @@ final class Evaluator {
     if (value == null
         && pipe.commands().size() == 1
         && pipe.commands().get(0).values().get(0) instanceof Value.Literal) {
-      throw new TemplateFailure(pipe.line(), "nil cannot be written");
+      throw new TemplateFailure(pipe.line(), "a template action cannot print the literal nil");
     }
     if (value == null) {
       absent.add(new GoTemplate.AbsentValue(pipe.line(), describe(pipe)));

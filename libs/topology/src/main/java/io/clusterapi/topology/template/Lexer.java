@@ -145,7 +145,7 @@ final class Lexer {
     } else if (c == '`') {
       int end = text.indexOf('`', at + 1);
       if (end < 0) {
-        throw new TemplateFailure(line, "a raw string in ` is not closed");
+        throw new TemplateFailure(line, "a raw string has no closing backquote (`)");
       }
       add(Kind.STRING, text.substring(at + 1, end), spaced);
       line += (int) text.substring(at, end).chars().filter(character -> character == '\n').count();
@@ -180,7 +180,8 @@ final class Lexer {
       at++;
       add(Kind.SIGN, String.valueOf(c), spaced);
     } else {
-      throw new TemplateFailure(line, "the character '" + c + "' is not allowed in an action");
+      throw new TemplateFailure(
+          line, "the character '" + c + "' is not allowed in a template action");
     }
   }
 
@@ -233,7 +234,7 @@ final class Lexer {
     String code = text.substring(at, Math.min(text.length(), at + digits));
     if (!code.matches("[0-9a-fA-F]{" + digits + "}")) {
       throw new TemplateFailure(
-          line, digits + " hexadecimal digits must follow in a quoted string");
+          line, "the escape sequence in a quoted string needs " + digits + " hexadecimal digits");
     }
     at += digits;
     return Integer.parseInt(code, 16);

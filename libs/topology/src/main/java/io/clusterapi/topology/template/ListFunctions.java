@@ -114,7 +114,7 @@ final class ListFunctions {
       } else if (value instanceof List<?> list) {
         long at = args.integer(i);
         if (at < 0 || at >= list.size()) {
-          throw args.failure("finds no element " + at + " in a list of " + list.size());
+          throw args.failure("cannot read index " + at + " of a list of length " + list.size());
         }
         value = list.get((int) at);
       } else {
@@ -130,7 +130,8 @@ final class ListFunctions {
     long from = args.size() > 1 ? args.integer(1) : 0;
     long to = args.size() > 2 ? args.integer(2) : size;
     if (from < 0 || to > size || from > to) {
-      throw args.failure("finds no elements " + from + " to " + to + " among " + size);
+      throw args.failure(
+          "cannot take the range " + from + " to " + to + " from a value of length " + size);
     }
     return text
         ? args.text(0).substring((int) from, (int) to)

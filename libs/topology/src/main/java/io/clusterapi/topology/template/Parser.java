@@ -103,7 +103,7 @@ final class Parser {
       descend(keyword);
       defined.put(name.text(), readNodes());
       if (!readElse(keyword).isEmpty()) {
-        throw new TemplateFailure(line, keyword.text() + " takes no {{ else }}");
+        throw new TemplateFailure(line, keyword.text() + " does not allow {{ else }}");
       }
       depth--;
     }

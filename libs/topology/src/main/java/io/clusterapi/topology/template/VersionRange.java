@@ -109,7 +109,8 @@ final class VersionRange {
               + args.text(0)
               + "\"; remove leading zeros and empty parts");
     } catch (NumberFormatException e) {
-      throw args.failure("expects numbers of at most 18 digits in a pre-release");
+      throw args.failure(
+          "expects each number in a version's pre-release suffix to have at most 18 digits");
     }
   }
 

@@ -52,7 +52,8 @@ final class CelFormat {
     if (verb.endsWith("f") && value instanceof Number number) {
       return String.format(Locale.ROOT, clause.group(), number.doubleValue());
     }
-    throw new IllegalArgumentException("format cannot print its value with " + clause.group());
+    throw new IllegalArgumentException(
+        "the function format cannot print the given value with the format verb " + clause.group());
   }
 
   private static String print(Object value) {

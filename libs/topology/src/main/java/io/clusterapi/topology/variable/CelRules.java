@@ -110,7 +110,8 @@ final class CelRules {
       String problem = "the rule " + expression + " cannot be evaluated";
       return Optional.of(new Violation(problem + ": " + e.getMessage(), problem));
     } catch (LimitExceeded e) {
-      String problem = "the rule " + expression + " costs too much: " + e.getMessage();
+      String problem =
+          "the rule " + expression + " is too expensive to evaluate: " + e.getMessage();
       return Optional.of(new Violation(problem, problem));
     }
   }

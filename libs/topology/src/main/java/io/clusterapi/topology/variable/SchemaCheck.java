@@ -158,7 +158,7 @@ final class SchemaCheck {
       errors.add(FieldError.notSupported(path + ".type", schema.get("type"), typeNames()));
     }
     if (type.equals("array") && structural && !schema.has("items")) {
-      errors.add(FieldError.required(path + ".items", "a list needs the schema of its items"));
+      errors.add(FieldError.required(path + ".items", "must be set when type is array"));
     }
   }
 

@@ -89,7 +89,8 @@ public final class Variables {
       String at = path + "." + field + "[" + name + "]";
       if (!definitions.containsKey(name)) {
         errors.add(
-            FieldError.invalid(at, name, "is not a variable of the class; it has " + names()));
+            FieldError.invalid(
+                at, name, "is not a variable of the ClusterClass, which defines " + names()));
         continue;
       }
       withinBudget(

@@ -39,7 +39,7 @@ class ObjectExpressionTest {
     assertThat(problems(loops.formatted(Collections.nCopies(100, 1))))
         .singleElement()
         .asString()
-        .contains("costs too much");
+        .contains("is too expensive to evaluate");
   }
 
   @ParameterizedTest

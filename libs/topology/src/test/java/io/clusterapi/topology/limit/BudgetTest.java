@@ -79,7 +79,7 @@ class BudgetTest {
     assertThat(validate(rule, 200))
         .singleElement()
         .asString()
-        .contains("spec.topology.variables[hosts].value", "costs too much", "limit");
+        .contains("spec.topology.variables[hosts].value", "is too expensive to evaluate", "limit");
   }
 
   @Test

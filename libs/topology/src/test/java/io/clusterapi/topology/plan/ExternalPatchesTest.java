@@ -92,11 +92,11 @@ class ExternalPatchesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "JSONPatch | [{op: copy, from: /spec, path: /spec/a}] | g.x: expected remove, or add or replace",
+        "JSONPatch | [{op: copy, from: /spec, path: /spec/a}] | g.x: each patch operation must be add, replace or remove; add and replace require a value",
         "JSONPatch | [{op: remove, path: /spec/none}] | cannot remove /spec/none",
         "Strategic | {spec: {}} | g.x: patchType",
         "JSONMergePatch | {spec: {template: {spec: {colour: red}}}} | the patched AWSMachineTemplate",
-        "JSONMergePatch | {spec: {addressesFromPools: [{kind: GlobalInClusterIPPool, name: theirs}]}} | that the template does not reference"
+        "JSONMergePatch | {spec: {addressesFromPools: [{kind: GlobalInClusterIPPool, name: theirs}]}} | only if the unpatched template already references"
       })
   void aBadAnswerFailsThePlan(String type, String patch, String failure) {
     assertThatThrownBy(() -> plan(type, patch))

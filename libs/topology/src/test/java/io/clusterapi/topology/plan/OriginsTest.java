@@ -28,7 +28,7 @@ class OriginsTest {
       4 | spec.version | cluster | spec.topology.version
       5 | spec.replicas | cluster | spec.topology.workers.machineDeployments[md-0].replicas
       6 | spec.checks.unhealthyNodeConditions[0].type | class | [worker].healthCheck.checks
-      5 | spec.clusterName | topology | links
+      5 | spec.clusterName | topology | sets to link
       5 | spec.paused | other | outside the topology
       """)
   void aValueIsTracedToItsSource(int object, String path, String sources, String last) {

@@ -45,7 +45,8 @@ class ReportedClassesTest {
           assertThat(admitted(manifest).checkCluster())
               .singleElement()
               .asString()
-              .contains("variables[count].value", "costs too much", "the limit is 2 MiB");
+              .contains(
+                  "variables[count].value", "is too expensive to evaluate", "the limit is 2 MiB");
       case "class-cel-unique-100.yaml" -> assertThat(admitted(manifest).checkCluster()).isEmpty();
       case "class-optional-variable-unset.yaml" -> {
         TopologyPlan plan = admitted(manifest).plan();

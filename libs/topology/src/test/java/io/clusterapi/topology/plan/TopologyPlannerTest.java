@@ -208,7 +208,7 @@ class TopologyPlannerTest {
     assertThatThrownBy(world::plan)
         .hasMessage(
             "spec.topology.workers.machineDeployments[md-0].class: the ClusterClass has no class"
-                + " gpu; it has [worker]");
+                + " gpu; it defines [worker]");
     worker("md-0").className = "worker";
     world.clusterClass.getSpec().patches.get(1).definitions.get(0).jsonPatches.get(0).path =
         "/spec/template/spec/nosuch";

@@ -234,7 +234,7 @@ class UpgradePlannerTest {
     "latest, '', controlPlaneUpgrades[0].version",
     "v1.34.1, '', expected steps that end with v1.35.1",
     "'', '', expected steps that end with v1.35.1",
-    "v1.34.1 v1.35.1, v1.34.2 v1.35.1, expected versions of the control plane",
+    "v1.34.1 v1.35.1, v1.34.2 v1.35.1, expected only versions from the control plane",
     "v1.34.1 v1.35.1, v1.34.1, workersUpgrades: expected steps that end",
   })
   void anUnsafeRouteOfAnExtensionIsRefused(

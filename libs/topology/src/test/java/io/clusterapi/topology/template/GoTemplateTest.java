@@ -63,7 +63,7 @@ class GoTemplateTest {
         "{{ .name 1 }}|1|.name is not a function and takes no arguments",
         "{{ fail \"choose one\" }}|1|choose one",
         "{{ div 1 0 }}|1|div cannot divide by 0",
-        "{{ index .zones 7 }}|1|index finds no element 7 in a list of 3 (reading .zones)",
+        "{{ index .zones 7 }}|1|index cannot read index 7 of a list of length 3 (reading .zones)",
       })
   void tellsTheLineAndTheVariable(String template, int line, String problem) {
     assertThatThrownBy(() -> GoTemplate.parse(template).render(VARIABLES, new Budget()).text())

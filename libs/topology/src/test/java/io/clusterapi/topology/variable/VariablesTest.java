@@ -67,7 +67,7 @@ class VariablesTest {
         "[{name: key, value: k}, {name: region, value: c}] | spec.topology.variables[region].value:"
             + " Unsupported value: \"c\": supported values: \"a\", \"b\"",
         "[{name: key, value: k}, {name: other, value: c}] | spec.topology.variables[other]: Invalid"
-            + " value: \"other\": is not a variable of the class; it has region, worker, key",
+            + " value: \"other\": is not a variable of the ClusterClass, which defines region, worker, key",
         "[{name: key, value: k}, {name: worker, value: {type: m1, disk: 5}}] |"
             + " spec.topology.variables[worker].value.disk: Invalid value: 5: must be at least 10",
         "[{name: key, value: k}, {name: worker, value: {type: m1, dusk: 5}}] | unknown field"

@@ -204,7 +204,9 @@ record Kubeconfig(
             .filter(Objects::nonNull)
             .findFirst()
             .orElseThrow(
-                () -> refusal("the context's cluster is not in clusters of the kubeconfig"));
+                () ->
+                    refusal(
+                        "the cluster of the current context is not listed under clusters in the kubeconfig"));
     if (cluster.getServer() == null || cluster.getServer().isEmpty()) {
       throw refusal("clusters[].cluster.server is missing in the kubeconfig");
     }
@@ -217,7 +219,10 @@ record Kubeconfig(
         .map(NamedAuthInfo::getUser)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElseThrow(() -> refusal("the context's user is not in users of the kubeconfig"));
+        .orElseThrow(
+            () ->
+                refusal(
+                    "the user of the current context is not listed under users in the kubeconfig"));
   }
 
   private static void refuseUnsafeFields(Cluster cluster, AuthInfo user) {

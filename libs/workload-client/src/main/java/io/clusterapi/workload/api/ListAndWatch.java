@@ -109,7 +109,9 @@ public final class ListAndWatch implements AutoCloseable {
         this::takePage,
         () -> {
           if (nextPage == null || (!page.isEmpty() && page.equals(nextPage))) {
-            throw new WorkloadException(Problem.OTHER, "the answer is not the next page of a list");
+            throw new WorkloadException(
+                Problem.OTHER,
+                "the API server's response is not the expected next page of the list");
           }
           if (nextPage.isEmpty()) {
             receiver.listed();
@@ -158,7 +160,9 @@ public final class ListAndWatch implements AutoCloseable {
       case "DELETED" -> receiver.deleted(named(object));
       case "BOOKMARK" -> {}
       case "ERROR" -> throw JsonStream.refusal(object.path("code").asInt(500), object);
-      default -> throw new WorkloadException(Problem.OTHER, "the answer is not a watch event");
+      default ->
+          throw new WorkloadException(
+              Problem.OTHER, "the API server's response is not a valid watch event");
     }
     version = object.at("/metadata/resourceVersion").asText(version);
   }

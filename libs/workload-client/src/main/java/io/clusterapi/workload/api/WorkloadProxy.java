@@ -67,11 +67,13 @@ final class WorkloadProxy {
                             + "; correct it, and percent-encode any user name and password"));
     if (!allowed.contains(proxy.toString())) {
       throw refusal(
-          "names %s, which is not allowed; ask the operator to add it to %s"
+          "specifies the proxy %s, which is not allowed; ask the operator to add it to %s"
               .formatted(proxy, SETTING));
     }
     if (!server.matches("(?i)https://.*")) {
-      throw refusal("would expose the credentials to the proxy; use https in cluster.server");
+      throw refusal(
+          "cannot be used with an unencrypted server address, which would expose the credentials"
+              + " to the proxy; use https in cluster.server");
     }
     if (proxy.socks && server.contains("://[")) {
       throw refusal(
@@ -130,7 +132,7 @@ final class WorkloadProxy {
     }
     Matcher status = STATUS.matcher(message);
     return (status.find() ? "answered " + status.group(1) : "opened no tunnel")
-        + "; check that it allows and reaches the server's host and port";
+        + "; check that the proxy allows and can reach the API server's host and port";
   }
 
   private int port() {

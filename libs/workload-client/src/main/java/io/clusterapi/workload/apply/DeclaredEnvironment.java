@@ -53,7 +53,7 @@ final class DeclaredEnvironment {
     } catch (JsonProcessingException malformed) {
       throw new WorkloadException(
           WorkloadException.Problem.OTHER,
-          "The annotation %s of DaemonSet %s is unreadable: remove it"
+          "The annotation %s of DaemonSet %s cannot be parsed: remove the annotation"
               .formatted(REPLACED, set.getMetadata().getName()));
     }
   }

@@ -56,7 +56,8 @@ public final class CoreDns {
         && current.isEmpty()
         && !wanted.dnsTag().isEmpty()) {
       throw new CorefileException(
-          "Deployment kube-system/coredns has no container coredns; rename its container, or leave clusterConfiguration.dns.imageTag out");
+          "Deployment kube-system/coredns has no container named coredns; rename the CoreDNS"
+              + " container to coredns, or remove clusterConfiguration.dns.imageTag");
     }
     if (current.isEmpty()
         || configMap == null

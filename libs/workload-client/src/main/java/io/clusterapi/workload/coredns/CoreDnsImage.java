@@ -71,8 +71,8 @@ public record CoreDnsImage(String repository, String tag) {
       throw new CorefileException(
           "Deployment kube-system/coredns runs image "
               + this
-              + ", whose version is unknown; change its image to one with a version, or leave "
-              + "clusterConfiguration.dns.imageTag out");
+              + ", whose version is unknown; use an image whose tag is a version, or remove"
+              + " clusterConfiguration.dns.imageTag");
     }
     String next = wanted.dnsTag();
     if (next.isEmpty()) {
@@ -88,11 +88,11 @@ public record CoreDnsImage(String repository, String tag) {
       throw new CorefileException(
           "clusterConfiguration.dns.imageTag is "
               + next
-              + ", and CoreDNS runs "
+              + ", but CoreDNS runs "
               + tag
-              + ": the older version may not read the Corefile; set at least "
+              + ": the older version may be unable to read the Corefile; set imageTag to at least "
               + OLDEST_DOWNGRADE
-              + ", or the running tag");
+              + ", or to the running tag");
     }
     return new CoreDnsImage(repository(wanted, target.get()), next);
   }

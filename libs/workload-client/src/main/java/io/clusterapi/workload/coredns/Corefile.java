@@ -57,7 +57,7 @@ final class Corefile {
         block = block(depth + 1);
         if (next == tokens.size()) {
           throw new CorefileException(
-              "the block that line " + first.line() + " of the Corefile opens is not closed");
+              "the block that starts on line " + first.line() + " of the Corefile is not closed");
         }
         next++;
       }

@@ -91,7 +91,8 @@ public final class KubeProxy {
         && (repository.contains("//") || !REPOSITORY.matcher(repository).matches())) {
       throw new WorkloadException(
           WorkloadException.Problem.OTHER,
-          "clusterConfiguration.imageRepository is %s, from which no Node can pull kube-proxy; write it as HOST[:PORT][/PATH]"
+          ("clusterConfiguration.imageRepository is %s, which is not a valid repository for the"
+                  + " kube-proxy image; write it as HOST[:PORT][/PATH]")
               .formatted(repository));
     }
     int name = current.lastIndexOf('/') + 1;

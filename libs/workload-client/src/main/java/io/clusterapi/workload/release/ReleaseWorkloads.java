@@ -37,7 +37,8 @@ record ReleaseWorkloads(ApiConnection api, String namespace, boolean jobs) {
     } catch (IOException quotesValues) {
       throw new WorkloadException(
           Problem.OTHER,
-          "a workload of the release cannot be read; set spec.options.wait to false");
+          "the manifest of a workload in the Helm release cannot be parsed, so its readiness"
+              + " cannot be checked; set spec.options.wait to false");
     }
   }
 

@@ -84,7 +84,8 @@ final class MetricsReader implements Consumer<Buffer> {
     }
     if (Math.max(finished.size(), watched.size()) > MAX_APIS || removals.size() > MAX_DEPRECATED) {
       throw new WorkloadException(
-          WorkloadException.Problem.OTHER, "the metrics name too many APIs");
+          WorkloadException.Problem.OTHER,
+          "the API server's metrics list too many different APIs to be processed");
     }
   }
 

@@ -152,7 +152,8 @@ public final class Survey {
     long left = deadline - System.nanoTime();
     if (left <= 0) {
       throw new WorkloadException(
-          WorkloadException.Problem.UNREACHABLE, "earlier requests used up the time limit");
+          WorkloadException.Problem.UNREACHABLE,
+          "this request was not sent, because earlier requests to the cluster used up the time limit");
     }
     return Duration.ofNanos(Math.min(left, ONE_READ.toNanos()));
   }

@@ -62,8 +62,8 @@ class KubeconfigTest {
       value = {
         "current-context: c1-admin@c1|current-context: other|current-context does not match",
         "current-context: c1-admin@c1|x: y|current-context is missing",
-        "user: c1-admin}|user: nobody}|user is not in users",
-        "cluster: c1,|cluster: none,|cluster is not in clusters"
+        "user: c1-admin}|user: nobody}|user of the current context is not listed under users",
+        "cluster: c1,|cluster: none,|cluster of the current context is not listed under clusters"
       })
   void whatIsMissingIsNamed(String from, String to, String message) {
     assertThatThrownBy(() -> parse(GOOD.replace(from, to)))

@@ -14,8 +14,8 @@ class WorkloadProxyTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "http://me:hunter2@proxy.test:81 | https://a.test | names http://proxy.test:81, which is not allowed; ask the operator to add it to capi.workload.allowed-proxies",
-        "http://proxy.test:hunter2@other.test | https://a.test | names http://other.test:80",
+        "http://me:hunter2@proxy.test:81 | https://a.test | specifies the proxy http://proxy.test:81, which is not allowed; ask the operator to add it to capi.workload.allowed-proxies",
+        "http://proxy.test:hunter2@other.test | https://a.test | specifies the proxy http://other.test:80",
         "socks5://proxy.test:80 | https://a.test | is not allowed",
         "https://me:hunter2@proxy.test | https://a.test | is not of the form",
         "http://me:hunter2 @proxy.test | https://a.test | percent-encode",

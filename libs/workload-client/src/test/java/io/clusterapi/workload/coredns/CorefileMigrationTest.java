@@ -78,7 +78,7 @@ class CorefileMigrationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'. {', 'line 1 of the Corefile opens'",
+    "'. {', 'line 1 of the Corefile is not closed'",
     "'. {\n}\n}', 'line 3 of the Corefile has an unmatched closing brace'",
     "'. {\n a \"b\n}', 'a quote in line 2'",
     "'{\n}', 'begins with a brace'"

@@ -136,7 +136,7 @@ class SurveyTest {
             .collect(Collectors.joining());
 
     assertThatThrownBy(survey(request -> request.response().end(metrics))::readUsage)
-        .hasMessageContaining("too many APIs");
+        .hasMessageContaining("too many different APIs to be processed");
   }
 
   @Test

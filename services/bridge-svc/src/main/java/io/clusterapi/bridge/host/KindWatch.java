@@ -74,8 +74,8 @@ final class KindWatch {
     Lookup next =
         code == 403
             ? Lookup.unusable(
-                ("bridge-svc has no permission to list %s; grant it in a ClusterRole with"
-                        + " the label cluster.x-k8s.io/aggregate-to-manager=true")
+                ("bridge-svc has no permission to list %s; grant the permission in a ClusterRole with the"
+                        + " label cluster.x-k8s.io/aggregate-to-manager=true")
                     .formatted(resource))
             : Lookup.pending(
                 "cannot list %s in the host cluster (%s); bridge-svc will retry"

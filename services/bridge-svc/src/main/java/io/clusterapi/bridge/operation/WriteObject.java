@@ -53,7 +53,9 @@ public class WriteObject implements OperationHandler {
         .map(call -> call.chain(reply -> awaitChange(write, reply, change)))
         .orElseGet(() -> Uni.createFrom().voidItem())
         .onFailure(failure -> !(failure instanceof OperationFailure))
-        .transform(failure -> waiting("the host cluster does not answer for " + write.object()))
+        .transform(
+            failure ->
+                waiting("the host cluster does not answer the request for " + write.object()))
         .onTermination()
         .invoke(() -> change.cancel(false))
         .replaceWith(OperationResult.done());

@@ -53,7 +53,7 @@ record ClaimPlan(
       Note obstacle =
           Note.of(
               BridgeReason.ControlledByOther,
-              "%s belongs to %s %s; refer to another object",
+              "%s is already owned by %s %s; change the reference to an object that is not in use",
               claim.object(),
               rival.get().getKind(),
               rival.get().getName());

@@ -31,7 +31,8 @@ public record Lookup(State state, Optional<HostObject> object, String message) {
 
   public static Lookup withoutContract(ObjectName name) {
     return unusable(
-        "the CustomResourceDefinition of %s must be namespaced, and name a served version in the label %s or %s"
+        ("the CustomResourceDefinition of %s must be namespaced, and must list a served version"
+                + " in the label %s or %s")
             .formatted(name.groupKind(), Contract.V1BETA2.label(), Contract.V1BETA1.label()));
   }
 

@@ -205,7 +205,7 @@ class MachineRolesTest {
         V1BETA1,
         "{" + OWNED.replace("m'", "n'") + ", 'spec': {'providerID': 'toy://1'}}");
     assertThat(scene.plan()).isEmpty();
-    assertThat(ready().getMessage()).startsWith("ToyMachine m belongs to Machine n");
+    assertThat(ready().getMessage()).startsWith("ToyMachine m is already owned by Machine n");
     assertThat(record().orElseThrow().getProviderId()).isEmpty();
 
     deleteUpTo("WaitingForInfrastructureDeletion");

@@ -52,7 +52,7 @@ public final class AllowedSources {
         .noneMatch(prefix -> isBelow(repository, prefix))) {
       throw ChartFailure.of(
           AddonReason.RepositoryNotAllowed,
-          "spec.repoURL names %s, which is not allowed; ask an administrator to add it to %s"
+          "spec.repoURL %s is not an allowed repository; ask an administrator to add it to the setting %s"
               .formatted(repository, ALLOWED));
     }
     return mirror(trim(repository));

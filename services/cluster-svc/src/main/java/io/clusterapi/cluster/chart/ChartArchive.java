@@ -134,7 +134,7 @@ final class ChartArchive {
         || (name + "/").contains("/../")
         || name.endsWith("/.")) {
       throw ChartFailure.refused(
-          "the chart has a path with a backslash or a dot segment; contact its publisher");
+          "the chart contains a file path with a backslash, or with . or .. as a segment; contact its publisher");
     }
     if (name.endsWith("/values.schema.json")) {
       checkSchema(content);
@@ -150,8 +150,8 @@ final class ChartArchive {
         if ((REFERENCES.contains(field) && !parser.getText().startsWith("#"))
             || (field.equals("$schema") && !DRAFT.matcher(parser.getText()).matches())) {
           throw ChartFailure.refused(
-              ("a values.schema.json of the chart has a %s to another document, in line %d;"
-                      + " publish the chart with a self-contained schema")
+              ("a values.schema.json file in the chart uses %s to refer to another document, on line"
+                      + " %d; publish the chart with a self-contained schema")
                   .formatted(field, parser.currentLocation().getLineNr()));
         }
       }

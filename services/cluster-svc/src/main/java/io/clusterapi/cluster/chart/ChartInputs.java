@@ -77,8 +77,8 @@ public final class ChartInputs {
   String quote(String complaint, ChartValues values) {
     return spec.valuesFrom == null || spec.valuesFrom.isEmpty()
         ? values.redact(complaint)
-        : "the error is hidden because it may quote a Secret; run helm history in the"
-            + " cluster, or run helm template with these values";
+        : "Helm's error is hidden because it may quote a Secret; to see it, run helm history"
+            + " against the workload cluster, or run helm template with the same values";
   }
 
   boolean isOnce() {
@@ -111,7 +111,7 @@ public final class ChartInputs {
             () ->
                 ChartFailure.of(
                     reason,
-                    "%s needs Secret %s with the key %s; create it in this namespace"
+                    "%s needs Secret %s with the key %s; create that Secret in this namespace, or add the key"
                         .formatted(user, name, key)));
   }
 
@@ -151,7 +151,8 @@ public final class ChartInputs {
     OperationFailure missing =
         ChartFailure.of(
             AddonReason.GetCredentialsFailed,
-            "spec.credentials names Secret %s, which has no Docker configuration with a login for %s; add it under auths"
+            ("Secret %s (spec.credentials) contains no Docker configuration with a login for %s; add"
+                    + " that login under auths")
                 .formatted(name, server));
     try {
       JsonNode login =
@@ -275,9 +276,9 @@ public final class ChartInputs {
                     () ->
                         ChartFailure.of(
                             AddonReason.ValueParsingFailed,
-                            "spec.valuesTemplate cannot read a "
+                            "spec.valuesTemplate cannot read an object of kind "
                                 + name
-                                + "; correct the Cluster's reference"));
+                                + "; correct the Cluster's reference to that object"));
     return require(kind, reference.path("name").asText(), AddonReason.ValueParsingFailed)
         .deepCopy();
   }

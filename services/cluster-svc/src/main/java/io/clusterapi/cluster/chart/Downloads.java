@@ -216,8 +216,8 @@ final class Downloads {
     } catch (UnknownHostException e) {
       if (!proxied) {
         throw ChartFailure.unavailable(
-            ("%s leads to the unknown host %s; ask an administrator to add a mirror to"
-                    + " capi.addons.mirrors")
+            ("downloading %s requires the host %s, whose name cannot be resolved; ask an"
+                    + " administrator to add a mirror to the setting capi.addons.mirrors")
                 .formatted(source, url.getHost()));
       }
     }
@@ -240,8 +240,8 @@ final class Downloads {
   private OperationFailure notAllowed(URI url) {
     return ChartFailure.of(
         AddonReason.RepositoryNotAllowed,
-        ("%s leads to %s, which is not a public HTTPS server; ask an administrator to add"
-                + " it to capi.addons.allowed-repositories")
+        ("downloading %s requires access to %s, which is not a public HTTPS server; ask an"
+                + " administrator to add that address to the setting capi.addons.allowed-repositories")
             .formatted(source, describe(url)));
   }
 

@@ -98,9 +98,9 @@ record GuardedHelm(
     if (hold.isPresent()) {
       throw ChartFailure.of(
           AddonReason.UninstallHeld,
-          ("HelmChartProxy %s would replace chart %s with chart %s, but release %s stays because"
-                  + " %s. Revert the change, or annotate HelmReleaseProxy %s with %s=true to"
-                  + " uninstall")
+          ("HelmChartProxy %s would replace chart %s with chart %s, but release %s stays installed"
+                  + " because %s. Revert the change, or annotate HelmReleaseProxy %s with %s=true to"
+                  + " uninstall the release")
               .formatted(
                   inputs.name(),
                   deployed,
@@ -149,7 +149,8 @@ record GuardedHelm(
   private static OperationFailure outdated() {
     return ChartFailure.of(
         AddonReason.HelmReleasePending,
-        "The change will be planned again, because its cause or its permission has changed");
+        "The change to the Helm release was not applied and will be planned again, because it"
+            + " may no longer be needed or permitted");
   }
 
   private Optional<String> run(

@@ -179,7 +179,7 @@ public record HelmProcess(HelmFolders folders, int mebibytes, Duration processor
     if (!within) {
       throw ChartFailure.of(
           AddonReason.HelmLimitExceeded,
-          "Helm needed more than "
+          "Helm exceeded its limit of "
               + limit
               + "; correct the chart or its values, or raise the limit");
     }

@@ -48,7 +48,7 @@ public record ReleaseChange(
       // Release 0.7 or an earlier one stored this request, without asking what it would replace.
       throw ChartFailure.of(
           AddonReason.HelmReleasePending,
-          "The change will be planned again, because the management plane was upgraded");
+          "The change to the Helm release will be planned again, because the management plane was upgraded");
     }
     GuardedHelm guarded = new GuardedHelm(helm, kubeconfig, inputs, cluster, change);
     HelmWork.Render render = change.render();
@@ -59,7 +59,8 @@ public record ReleaseChange(
     ChartValues values = inputs.readValues(cluster, render.kubernetes());
     if (!inputs.digest(render.salt(), render.version(), values).equals(change.digest())) {
       throw ChartFailure.of(
-          AddonReason.HelmReleasePending, "The values have changed since they were rendered");
+          AddonReason.HelmReleasePending,
+          "The chart's values have changed since this Helm operation was planned, so it will be planned again");
     }
     Optional<String> adoptable =
         Optional.ofNullable(change.search())
@@ -135,8 +136,8 @@ public record ReleaseChange(
     if (found.size() > 1 || (found.size() == 1 && marked.isEmpty() && search.contested())) {
       throw ChartFailure.of(
           AddonReason.ReleaseConflict,
-          ("Namespace %s has chart %s as release %s, but it is ambiguous which release"
-                  + " belongs to which HelmChartProxy: set spec.releaseName")
+          ("Namespace %s already has chart %s installed as release %s, but it is ambiguous which"
+                  + " HelmChartProxy should manage which release: set spec.releaseName in the HelmChartProxy")
               .formatted(declared.namespace(), inputs.chartName(), String.join(" and ", found)));
     }
     return found.stream().findFirst();

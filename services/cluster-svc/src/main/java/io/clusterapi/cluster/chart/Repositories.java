@@ -185,7 +185,8 @@ public final class Repositories {
       }
       page = page.resolve(next.group(1));
     }
-    throw ChartFailure.refused(source + " has too many tags; name one in spec.version");
+    throw ChartFailure.refused(
+        source + " has too many tags to search; specify an exact version in spec.version");
   }
 
   /** Reads the index as a stream, since it lists all versions of all charts. */

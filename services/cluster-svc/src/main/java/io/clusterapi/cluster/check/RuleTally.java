@@ -32,9 +32,9 @@ final class RuleTally {
   private enum Problem {
     FALSE("the expression is false for %s"),
     ERROR(
-        "the expression has no result for %s; check its field names and types, and read optional"
-            + " fields with has() or .?"),
-    COSTLY("the expression costs too much for %s; use fewer or shorter loops");
+        "the expression cannot be evaluated for %s; check its field names and types, and read"
+            + " optional fields with has() or .?"),
+    COSTLY("the expression exceeds the evaluation cost limit for %s; use fewer or shorter loops");
 
     private final String message;
 
@@ -62,7 +62,7 @@ final class RuleTally {
     String name = nameOf(object);
     if (names.add(name) && names.size() > CheckRule.MAX_OBJECTS) {
       throw new UnusableRule(
-          "it selects more than %d objects; narrow it with namespace or selector"
+          "the rule selects more than %d objects; narrow it with its namespace or selector field"
               .formatted(CheckRule.MAX_OBJECTS));
     }
     if (!now.isBefore(budgetEnd)) {
@@ -86,7 +86,8 @@ final class RuleTally {
     } catch (LimitExceeded e) {
       if (budget.isSpent()) {
         throw new UnusableRule(
-            "its objects are too many, or change too often, for its expression; narrow it with namespace or selector");
+            "the rule selects too many objects to evaluate its expression, or the objects change too"
+                + " often; narrow the rule with its namespace or selector field");
       }
       return Optional.of(Problem.COSTLY);
     }
@@ -122,7 +123,7 @@ final class RuleTally {
             true,
             names.isEmpty()
                 ? "there is no " + selection
-                : "it selects %d objects of kind %s, but minObjects is %d"
+                : "the rule selects %d objects of kind %s, but minObjects is %d"
                     .formatted(names.size(), rule.kind(), rule.minObjects())));
   }
 

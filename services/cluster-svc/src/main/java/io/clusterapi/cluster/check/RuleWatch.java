@@ -106,11 +106,12 @@ final class RuleWatch {
                       "the cluster does not serve the kind %s in %s"
                           .formatted(rule.kind(), rule.apiVersion())));
       if (CheckRule.holdsCredentials(rule.apiVersion(), resource.plural())) {
-        throw new UnusableRule("a WorkloadCheck does not read Secrets or tokens");
+        throw new UnusableRule("a WorkloadCheck is not allowed to read Secrets or tokens");
       }
       if (!resource.namespaced() && !rule.namespace().isEmpty()) {
         throw new UnusableRule(
-            "the kind %s has no namespaces; remove namespace".formatted(rule.kind()));
+            "the kind %s is cluster-scoped; remove the rule's namespace field"
+                .formatted(rule.kind()));
       }
       try {
         tally = new RuleTally(rule);
@@ -206,10 +207,11 @@ final class RuleWatch {
     String why =
         switch (WorkloadException.of("list", failure).problem()) {
           case UNREACHABLE -> "the API server does not answer";
-          case UNAUTHORIZED, FORBIDDEN -> "the cluster's kubeconfig may not list and watch them";
-          case NOT_FOUND -> "the cluster no longer serves them";
+          case UNAUTHORIZED, FORBIDDEN ->
+              "the user in the cluster's kubeconfig is not allowed to list and watch objects of this kind";
+          case NOT_FOUND -> "the cluster's API server no longer serves objects of this kind";
           case CONFLICT, TOO_MANY_REQUESTS, OTHER ->
-              "the API server returns an error, or more than 4 MiB for 50 objects";
+              "the API server returns an error, or a page of 50 objects is larger than 4 MiB";
         };
     return "the objects of kind %s cannot be read: %s".formatted(rule.kind(), why);
   }

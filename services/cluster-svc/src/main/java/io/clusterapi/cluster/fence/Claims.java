@@ -30,7 +30,7 @@ class Claims {
     private static final long serialVersionUID = 1L;
 
     Conflict() {
-      super("another process has changed the claim on the cluster");
+      super("another process has changed the record of which management plane manages the cluster");
     }
   }
 

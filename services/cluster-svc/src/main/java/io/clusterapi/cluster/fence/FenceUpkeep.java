@@ -88,7 +88,8 @@ class FenceUpkeep implements ArrivalListener {
     this.writing = new RetriedJob("write markers", vertx, this::writePending);
     this.holding = new RetriedJob("hold clusters", vertx, this::holdSuperseded);
     Gauge.builder("capi.fence.unmarked.clusters", () -> unmarked)
-        .description("Restored or moved clusters that do not name this management plane yet")
+        .description(
+            "Restored or moved clusters in which this management plane is not yet recorded as the manager")
         .register(metrics);
     vertx.setPeriodic(
         1000,
@@ -128,7 +129,7 @@ class FenceUpkeep implements ArrivalListener {
     }
     return successor.map(
         marker ->
-            "%s. To manage it here again, run clusterctl restore --take-back %s"
+            "%s. To manage the cluster from this management plane again, run clusterctl restore --take-back %s"
                 .formatted(marker.describe(), cluster));
   }
 
@@ -151,7 +152,8 @@ class FenceUpkeep implements ArrivalListener {
         .recoverWithItem(
             failure -> {
               LOG.warnf(
-                  "cluster %s does not name this management plane, so an earlier one is not fenced: %s",
+                  "cannot record this management plane as the manager of cluster %s, so a previous"
+                      + " management plane could still change the cluster: %s",
                   cluster, PlainWords.of(failure));
               return null;
             });

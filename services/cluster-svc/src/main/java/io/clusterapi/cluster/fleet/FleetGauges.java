@@ -28,20 +28,23 @@ final class FleetGauges {
     this.fleet = fleet;
     totals =
         MultiGauge.builder("capi.clusters")
-            .description("Number of clusters by state and by the cause of their wait")
+            .description("Number of clusters, by state and by what they are waiting for")
             .register(metrics);
     names =
         MultiGauge.builder("capi.cluster.waiting")
             .description(
-                "1 for a waiting or failing cluster; only the oldest in each state are reported")
+                "1 for a waiting or failing cluster; for each state, only the clusters that have been in"
+                    + " that state the longest are reported")
             .register(metrics);
     overdue =
         MultiGauge.builder("capi.cluster.overdue")
             .description(
-                "1 for a cluster whose wait has passed its deadline; only the oldest are reported")
+                "1 for a cluster that has been waiting beyond its deadline; only the clusters that have been"
+                    + " overdue the longest are reported")
             .register(metrics);
     Gauge.builder("capi.clusters.unread", fleet::countQueued)
-        .description("Clusters that this process has yet to read for capi_clusters")
+        .description(
+            "Number of clusters that this process has not read yet for the metric capi_clusters")
         .register(metrics);
   }
 

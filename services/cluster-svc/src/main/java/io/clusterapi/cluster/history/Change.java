@@ -20,7 +20,8 @@ public record Change(ObjectChanged event, ObjectNode object) {
                 || event.getUid().isEmpty()
                 || change.object().path("kind").asText().isEmpty());
     if (event.getNamespace().isEmpty() || !complete) {
-      throw new IllegalArgumentException("the record lacks its namespace, cluster, uid or kind");
+      throw new IllegalArgumentException(
+          "the history record has no namespace, cluster, uid or kind");
     }
     return change;
   }

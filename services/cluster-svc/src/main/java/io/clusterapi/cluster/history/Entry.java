@@ -47,7 +47,8 @@ public record Entry(ObjectKey key, String kind, Level level, State state, Object
     } catch (JsonProcessingException e) {
       // The parser's message quotes its input, so it must not reach a log.
     }
-    throw new IllegalArgumentException("the record's object is not a JSON object");
+    throw new IllegalArgumentException(
+        "the history record's field \"object\" does not contain a JSON object");
   }
 
   private static void redactChange(JsonNode change) {

@@ -56,7 +56,7 @@ public record KeptHistory(
                 ApiFailure.of(
                     404,
                     "NotFound",
-                    "the history of cluster %s/%s has no uid \"%s\"; it has %s"
+                    "the history of cluster %s/%s has no Cluster with uid \"%s\"; the known uids are %s"
                         .formatted(
                             namespace,
                             name,
@@ -124,7 +124,8 @@ public record KeptHistory(
   }
 
   private String describe() {
-    return "the history of cluster %s/%s is kept from %s to now, %s (at most %s and %d KiB)"
+    return ("the history of cluster %s/%s covers the time from %s until now (%s); history is limited"
+            + " to an age of %s and a size of %d KiB")
         .formatted(
             namespace,
             name,

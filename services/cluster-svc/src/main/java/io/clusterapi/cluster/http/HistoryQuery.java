@@ -92,7 +92,7 @@ record HistoryQuery(ExtraResource.Request request) {
     } catch (IllegalArgumentException notBase64) {
       // It is refused below.
     }
-    throw refuse("continue", "metadata.continue of the previous page");
+    throw refuse("continue", "the value of metadata.continue from the previous page");
   }
 
   private ApiFailure refuse(String parameter, String wanted) {

@@ -61,7 +61,8 @@ final class HistoryWatch {
     this.cluster = new ClusterKey(query.namespace(), query.name());
     if (cluster.namespace().isEmpty() || cluster.cluster().isEmpty()) {
       throw ApiFailure.badRequest(
-          "a watch follows the history of one cluster: name its namespace in the path, and add fieldSelector=metadata.name=NAME");
+          "a watch can follow the history of only one cluster: specify its namespace in the path,"
+              + " and add fieldSelector=metadata.name=NAME");
     }
     this.level = query.level();
     this.position = query.number("resourceVersion").orElse(-1L);

@@ -33,8 +33,8 @@ final class PolicyInForce {
         .onFailure()
         .recoverWithItem(
             List.of(
-                ("RolloutPolicy %s is not in effect for all its Clusters yet: wait until it"
-                        + " is Ready before you edit them")
+                ("RolloutPolicy %s is not in effect for all its Clusters yet: wait until the policy is"
+                        + " Ready before you edit those Clusters")
                     .formatted(written.name())));
   }
 

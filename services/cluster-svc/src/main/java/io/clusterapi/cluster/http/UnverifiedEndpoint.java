@@ -62,9 +62,9 @@ record UnverifiedEndpoint(ServiceClient objects, TopologyThreads threads) {
 
   private static AdmissionRefused rejection(String cluster, String endpoint) {
     String detail =
-        ("the cluster runs, and nothing shows yet that new Machines could join at this endpoint:"
-                + " use the server of the Secret %s-kubeconfig, or try again when the Cluster has"
-                + " status.kubeadm")
+        ("the cluster is already running, and the management plane cannot verify yet that new"
+                + " Machines could join through this endpoint: use the server address from Secret"
+                + " %s-kubeconfig, or try again when the Cluster's status.kubeadm is set")
             .formatted(cluster);
     return new AdmissionRefused(
         Kinds.of(Cluster.class),

@@ -48,8 +48,8 @@ final class WindowInForce {
         .onFailure()
         .recoverWithItem(
             List.of(
-                ("%s %s is not in effect for all its Clusters yet: before"
-                        + " you edit one, wait for its annotation %s")
+                ("%s %s is not in effect for all its Clusters yet: before you edit a Cluster, wait until"
+                        + " that Cluster has the annotation %s")
                     .formatted(written.kind().kind(), written.name(), mark)));
   }
 

@@ -144,7 +144,8 @@ public class HistoryConsumer implements HealthIndicator {
     }
     if (event.getAt().isBefore(Instant.EPOCH)
         || event.getAt().isAfter(clock.instant().plus(MAX_CLOCK_SKEW))) {
-      throw new EventCodec.UnreadableEvent("expected a time in the past, found " + event.getAt());
+      throw new EventCodec.UnreadableEvent(
+          "expected the record's timestamp to be a time in the past, found " + event.getAt());
     }
     return Change.of(event);
   }

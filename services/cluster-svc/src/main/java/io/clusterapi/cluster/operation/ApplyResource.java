@@ -201,7 +201,8 @@ class ApplyResource implements OperationHandler {
     try {
       return Mapper.json().readTree(text);
     } catch (IOException e) {
-      throw OperationFailure.terminal("BadRequest", "the operation's request cannot be read");
+      throw OperationFailure.terminal(
+          "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }
   }
 }

@@ -79,7 +79,8 @@ class ApplyTopology implements OperationHandler {
     this.threads = threads;
     this.plans =
         Counter.builder("capi.topology.plans")
-            .description("Times that the topology of a Cluster was planned")
+            .description(
+                "Number of times that a Cluster's topology was computed from its ClusterClass")
             .register(metrics);
     this.store = store;
     this.objects = services.as("system:capi:topology");
@@ -485,7 +486,8 @@ class ApplyTopology implements OperationHandler {
     try {
       return Mapper.json().readValue(attempt.intent().request(), TopologyRequest.class);
     } catch (JsonProcessingException e) {
-      throw OperationFailure.terminal("BadRequest", "the operation's request cannot be read");
+      throw OperationFailure.terminal(
+          "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }
   }
 }

@@ -178,7 +178,8 @@ class CallExtension implements OperationHandler {
                     .findFirst()
                     .orElseThrow(
                         () ->
-                            new ExtensionFailure("the patch no longer exists in the ClusterClass")))
+                            new ExtensionFailure(
+                                "the external patch that calls this extension no longer exists in the ClusterClass")))
         .chain(
             patch ->
                 client.call(
@@ -190,7 +191,9 @@ class CallExtension implements OperationHandler {
             answer -> {
               if (Mapper.toBytes(answer).length > MAX_VARIABLES_BYTES) {
                 throw new ExtensionFailure(
-                    "its variables have more than " + MAX_VARIABLES_BYTES + " bytes");
+                    "the variable definitions in the extension's response are larger than "
+                        + MAX_VARIABLES_BYTES
+                        + " bytes");
               }
             })
         .chain(
@@ -233,7 +236,8 @@ class CallExtension implements OperationHandler {
     try {
       return Mapper.json().readValue(attempt.intent().request(), Request.class);
     } catch (JsonProcessingException e) {
-      throw OperationFailure.terminal("BadRequest", "the operation's request cannot be read");
+      throw OperationFailure.terminal(
+          "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }
   }
 }

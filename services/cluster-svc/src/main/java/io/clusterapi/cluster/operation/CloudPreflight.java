@@ -39,14 +39,15 @@ record CloudPreflight(ServiceClient services, Cluster cluster, PreflightRequest 
             .flatMap(reference -> ProviderCatalog.ofKind(reference.kind))
             .map(ProviderDescriptor::owner);
     if (provider.isEmpty()) {
-      return Uni.createFrom().item(complete(List.of(), "The cluster has no built-in provider"));
+      return Uni.createFrom()
+          .item(complete(List.of(), "The cluster does not use a built-in infrastructure provider"));
     }
     return inTurn(steps, step -> check(step, provider.get()))
         .map(
             all ->
                 complete(
                     all.stream().flatMap(List::stream).toList(),
-                    "The provider has nothing to check"))
+                    "The infrastructure provider has nothing to check for this upgrade"))
         .ifNoItem()
         .after(TIME_LIMIT)
         .failWith(

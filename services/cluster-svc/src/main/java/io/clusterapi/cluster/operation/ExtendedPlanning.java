@@ -161,6 +161,6 @@ class ExtendedPlanning {
                     .orElseThrow(
                         () ->
                             new ExtensionFailure(
-                                "its spec.namespaceSelector does not select this namespace")));
+                                "spec.namespaceSelector of the handler's ExtensionConfig does not select the Cluster's namespace")));
   }
 }

@@ -104,7 +104,7 @@ class ExtensionClient {
       return Uni.createFrom()
           .failure(
               new ExtensionFailure(
-                  "its ExtensionConfig lists no such handler for the hook " + hook));
+                  "the ExtensionConfig does not list this handler for the hook " + hook));
     }
     Handler handler = found.get();
     ObjectNode sent = request.objectNode().setAll(request);
@@ -154,7 +154,8 @@ class ExtensionClient {
   private static ExtensionFailure describe(Throwable failure) {
     return new ExtensionFailure(
         failure instanceof SSLException
-            ? "the TLS handshake failed; check spec.clientConfig.caBundle, the names in the certificate, and "
+            ? "the TLS handshake failed; check spec.clientConfig.caBundle of the ExtensionConfig, the"
+                + " host names in the extension's certificate, and the setting "
                 + ClientCertificate.CERTIFICATE
             : Answers.shorten(PlainWords.of(failure)));
   }

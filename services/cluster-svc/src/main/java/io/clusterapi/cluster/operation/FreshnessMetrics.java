@@ -86,10 +86,10 @@ class FreshnessMetrics implements WatchRequestListener {
     if (values.reportsImages()) {
       gauges.add(
           Gauge.builder("capi.cluster.oldest.image.timestamp.seconds", values::image)
-              .description("When the oldest image that the cluster runs was created"));
+              .description("Creation time of the oldest machine image that the cluster uses"));
       gauges.add(
           Gauge.builder("capi.cluster.image.missing", values::missing)
-              .description("1 if an image that a new Machine would boot does not exist"));
+              .description("1 if the image for one of the cluster's new Machines does not exist"));
     }
     return gauges.stream().map(gauge -> gauge.tags(tags).register(registry)).toList();
   }

@@ -45,7 +45,10 @@ class MachineCheckCall implements InternalCall {
     MachineCheck check = Mapper.value(call, MachineCheck.class);
     String version =
         MachineGroup.of(check.group())
-            .orElseThrow(() -> ApiFailure.badRequest("group: expected an object with machines"))
+            .orElseThrow(
+                () ->
+                    ApiFailure.badRequest(
+                        "group: expected an object that manages Machines, such as a MachineDeployment"))
             .version();
     PreflightRequest request =
         new PreflightRequest(new UpgradeCheckSpec(), version, version, true, 0, Map.of());

@@ -88,7 +88,8 @@ class OwnTemplate implements OperationHandler {
     try {
       return Mapper.json().readValue(attempt.intent().request(), Request.class);
     } catch (JsonProcessingException e) {
-      throw OperationFailure.terminal("BadRequest", "the operation's request cannot be read");
+      throw OperationFailure.terminal(
+          "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }
   }
 }

@@ -78,7 +78,7 @@ class RolloutMetrics implements WatchRequestListener {
               values.put(
                   new Series(
                       "capi.rollout.clusters",
-                      "Clusters of a stage by state",
+                      "Number of Clusters in a rollout stage, by state",
                       tags.and("stage", String.valueOf(stage.name), "state", state)),
                   Objects.requireNonNullElse(clusters, 0));
       count.accept("up_to_date", stage.upToDate);

@@ -127,7 +127,7 @@ class RunPreflight implements OperationHandler {
                             CloudQuestion.unanswered(
                                 "Cluster " + request.spec().clusterName + ", spec.topology",
                                 "The topology cannot be computed from the ClusterClass: " + why,
-                                "Correct the Cluster or its ClusterClass")))
+                                "Correct the Cluster's spec.topology or its ClusterClass, so that the topology can be computed")))
             .orElseGet(() -> new CloudPreflight(services, cluster, request).check(route.steps()));
     return checkEtcd(etcd, request)
         .chain(
@@ -274,7 +274,7 @@ class RunPreflight implements OperationHandler {
           .item(
               List.of(
                   etcd.judgeHealth(),
-                  UpgradeRisk.SNAPSHOT.skipped("The control plane keeps its version")));
+                  UpgradeRisk.SNAPSHOT.skipped("The control plane's version does not change")));
     }
     String namespace = etcd.cluster().getMetadata().getNamespace();
     return Uni.combine()

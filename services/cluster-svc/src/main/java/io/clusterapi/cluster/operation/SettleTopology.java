@@ -65,12 +65,13 @@ class SettleTopology implements HeldTopologies {
     try {
       ClusterClass clusterClass = get(topology.readClass(found.get()));
       return TopologyStep.isHeldBack(clusterClass)
-          ? notApplied("its ClusterClass was changed while it is paused")
+          ? notApplied(
+              "the Cluster's ClusterClass is paused, and has changes that are not in effect yet")
           : apply(found.get(), clusterClass);
     } catch (TopologyFailure | OperationFailure | ServiceClient.Failure failure) {
       return notApplied(TextRedaction.redact(String.valueOf(failure.getMessage())));
     } catch (TimeoutException failure) {
-      return notApplied("a service does not answer");
+      return notApplied("a service of the management plane does not respond");
     }
   }
 

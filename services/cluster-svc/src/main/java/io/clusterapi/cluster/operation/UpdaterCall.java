@@ -82,8 +82,8 @@ class UpdaterCall implements InternalCall {
       return Uni.createFrom()
           .item(
               problem(
-                  ("expected one handler, found %s; remove the others, or narrow"
-                          + " spec.namespaceSelector of their ExtensionConfigs")
+                  ("expected exactly one in-place update handler, found %s; remove all but one of these"
+                          + " extensions, or narrow spec.namespaceSelector of their ExtensionConfigs")
                       .formatted(Answers.shorten(String.join(", ", handlers)))));
     }
     String handler = handlers.get(0);

@@ -28,7 +28,7 @@ final class WorkloadPreflight {
   static final List<UpgradeRisk> RISKS =
       List.of(UpgradeRisk.APIS, UpgradeRisk.BUDGETS, UpgradeRisk.SKEW);
   private static final String REMEDY =
-      "Make the API server reachable, or verify this manually and waive the check";
+      "Make the API server reachable, or perform this check manually and then waive it";
 
   private final Survey survey;
   private final PreflightRequest request;
@@ -75,7 +75,7 @@ final class WorkloadPreflight {
 
   private List<UpgradeFinding> checkApis(boolean rolling, Duration quietPeriod, Instant now) {
     if (!request.raisesMinor()) {
-      return List.of(UpgradeRisk.APIS.skipped("The control plane keeps its minor version"));
+      return List.of(UpgradeRisk.APIS.skipped("The control plane's minor version does not change"));
     }
     List<String> nodes = survey.listApiServers();
     Map<String, ApiUsage> answers = new TreeMap<>();
@@ -91,7 +91,7 @@ final class WorkloadPreflight {
             UpgradeRisk.APIS.unknown(
                 "API server of Node " + node,
                 "Not checked: " + e.getMessage(),
-                REMEDY + ". If its instance is gone, delete the Node"));
+                REMEDY + ". If the Node's instance no longer exists, delete the Node"));
       }
     }
     if (answers.isEmpty()) {

@@ -227,7 +227,11 @@ final class Link {
     Optional<String> kubeconfig = secret.flatMap(KubeconfigSecrets::read);
     if (kubeconfig.isEmpty()) {
       disconnectAndRetry(
-          "Secret " + clusterKey.namespace() + "/" + secretName + " has no key named value");
+          "Secret "
+              + clusterKey.namespace()
+              + "/"
+              + secretName
+              + " has no key named value, which must contain the kubeconfig");
       return;
     }
     try {

@@ -115,8 +115,8 @@ class Links implements WatchRequestListener {
     this.turns = new LinkTurns(Timers.of(vertx));
     Gauge.builder("capi.links.waiting", turns::size)
         .description(
-            "Workload clusters not checked since this process started; their stored state"
-                + " is used until then")
+            "Number of workload clusters that this process has not probed since it started; their"
+                + " last stored state is used until the first probe")
         .register(metrics);
   }
 

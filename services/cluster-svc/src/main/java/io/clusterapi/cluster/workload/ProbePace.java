@@ -22,8 +22,9 @@ record ProbePace(
     }
     if (eager.isNegative() || eager.isZero() || steady.compareTo(eager) < 0) {
       throw new IllegalArgumentException(
-          "capi.workload.probe-interval must be positive and capi.workload.probe-interval-steady"
-              + " not shorter; found %s and %s".formatted(eager, steady));
+          "capi.workload.probe-interval must be positive, and capi.workload.probe-interval-steady"
+              + " must not be shorter than that interval; found %s and %s"
+                  .formatted(eager, steady));
     }
   }
 

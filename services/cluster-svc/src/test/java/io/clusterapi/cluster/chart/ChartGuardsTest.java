@@ -56,10 +56,10 @@ class ChartGuardsTest {
                   "top/charts/demo.tgz",
                   withSchema(name, "{'items':{'" + field + "':'other.json'}}")));
       assertThatThrownBy(() -> ChartArchive.check(outer))
-          .hasMessageContaining(field + " to another document");
+          .hasMessageContaining(field + " to refer to another document");
     }
     assertThatThrownBy(() -> ChartArchive.check(withSchema(name + "/x/..", "{}")))
-        .hasMessageContaining("dot segment");
+        .hasMessageContaining(". or .. as a segment");
     assertThatThrownBy(
             () -> ChartArchive.check(ChartServer.pack(Map.of("demo/a", new byte[33 << 20]))))
         .hasMessageContaining("32 MiB");

@@ -110,7 +110,7 @@ class CheckWatchesTest {
 
     Finding finding = awaitFinding();
     assertThat(finding.known()).isFalse();
-    assertThat(finding.message()).contains("may not list").doesNotContain("hunter2");
+    assertThat(finding.message()).contains("is not allowed to list").doesNotContain("hunter2");
   }
 
   @Test
@@ -122,7 +122,11 @@ class CheckWatchesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Alias, does not read Secrets", "Node, has no namespaces", "Other, does not serve"})
+  @CsvSource({
+    "Alias, is not allowed to read Secrets",
+    "Node, is cluster-scoped",
+    "Other, does not serve"
+  })
   void anUnusableRuleListsNothing(String kind, String message) {
     request(kind);
     assertThat(awaitFinding().message()).contains(message);

@@ -111,7 +111,8 @@ class RuleTallyTest {
     RuleTally tally =
         tally("object.items.all(a, object.items.all(b, object.items.all(c, a == c)))", 1);
     tally.put(object("p", "items: " + Collections.nCopies(1000, 1)), NOW);
-    assertThat(tally.find().orElseThrow().message()).contains("costs too much for Pod a/p");
+    assertThat(tally.find().orElseThrow().message())
+        .contains("exceeds the evaluation cost limit for Pod a/p");
   }
 
   @Test

@@ -60,7 +60,7 @@ class KeptHistoryTest {
     assertThatThrownBy(() -> kept.parseMoment("at", text))
         .hasMessageContaining(reason)
         .hasMessageEndingWith(
-            "the history of cluster team/demo is kept from 2026-01-08T12:00:00.000Z to now, 2026-01-10T12:00:00.000Z (at most 2d and 1024 KiB)")
+            "the history of cluster team/demo covers the time from 2026-01-08T12:00:00.000Z until now (2026-01-10T12:00:00.000Z); history is limited to an age of 2d and a size of 1024 KiB")
         .isInstanceOfSatisfying(
             ApiFailure.class, failure -> assertThat(failure.code()).isEqualTo(code));
   }

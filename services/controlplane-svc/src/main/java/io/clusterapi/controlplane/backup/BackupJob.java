@@ -223,15 +223,15 @@ final class BackupJob {
   private void check(BackupSession.Contents contents) {
     if (contents.entries() > mostEntries) {
       throw new BackupFailure(
-          ("the management plane has over %d objects and records, which is too many for the"
-                  + " heap of controlplane-svc. Raise its memory limit, or capi.local.heap")
+          ("the management plane has over %d objects and records, which is too many for the heap of"
+                  + " controlplane-svc. Raise the memory limit of controlplane-svc, or the setting capi.local.heap")
               .formatted(mostEntries));
     }
     if (!contents.problems().isEmpty()) {
       throw new BackupFailure(
           contents.problems().get(0).lines().findFirst().orElseThrow()
-              + " Its provider must be running, and must use the same database as the other"
-              + " services");
+              + " The cluster's infrastructure provider must be running, and must use the same database"
+              + " as the other services");
     }
   }
 

@@ -108,7 +108,8 @@ final class BackupRepository {
       throws IOException {
     try (ObjectStore store = destination.open()) {
       if (list(store).has(takenAt, ARCHIVE)) {
-        throw new IOException(path(takenAt) + " exists, and a backup never replaces a file");
+        throw new IOException(
+            path(takenAt) + " already exists, and a backup never overwrites a file");
       }
       store.put(path(takenAt, PENDING), out -> {});
       if (extra) {

@@ -108,7 +108,7 @@ class BackupScheduler implements InternalCall {
         .register(metrics);
     Gauge.builder("capi.plane.backup.failed", () -> fails(status()) ? 1 : 0)
         .description(
-            "1 while scheduled backups or their retention fail, or no good backup is known")
+            "1 if the scheduled backup or the deletion of old backups is failing, or if no good backup is known")
         .register(metrics);
   }
 

@@ -88,7 +88,7 @@ record BackupSettings(
     if (values.containsKey(DIRECTORY) == ofS3.isPresent()) {
       throw new WrongSetting(
           ofS3.isPresent()
-              ? "%s and %s are both set, but backups have one destination. Remove one."
+              ? "%s and %s are both set, but backups can have only one destination. Remove one of the two settings."
                   .formatted(DIRECTORY, ofS3.get())
               : "%s is set, but backups have no destination. Set %s or %s."
                   .formatted(values.keySet().iterator().next(), DIRECTORY, BUCKET));
@@ -119,7 +119,7 @@ record BackupSettings(
     String passphrase = passphraseFile.text().lines().findFirst().orElse("");
     if (passphrase.length() < ArchiveCipher.SHORTEST_PASSPHRASE || passphrase.contains("\uFFFD")) {
       throw passphraseFile.failure(
-          "must have a passphrase of at least %d valid characters on its first line"
+          "must have a passphrase of at least %d characters on its first line, without invalid UTF-8"
               .formatted(ArchiveCipher.SHORTEST_PASSPHRASE));
     }
     return passphrase;
@@ -190,7 +190,8 @@ record BackupSettings(
     if (!SnapshotStoreRules.isServer(s3.endpoint)) {
       // The value may hold a password.
       throw new WrongSetting(
-          ENDPOINT + " must be https:// or http:// and a host, without user, query or fragment.");
+          ENDPOINT
+              + " must consist of https:// or http:// and a host, without a user name, query or fragment.");
     }
     s3.bucket =
         matching(
@@ -211,7 +212,12 @@ record BackupSettings(
         Boolean.valueOf(
             matching(PATH_STYLE.key(), PATH_STYLE.in(values), "(?i)true|false", "true or false"));
     if (!s3.pathStyle && SnapshotStoreRules.needsPathStyle(s3.endpoint)) {
-      throw invalid(PATH_STYLE.key(), "false", "true, since " + ENDPOINT + " has an IP address");
+      throw invalid(
+          PATH_STYLE.key(),
+          "false",
+          "true, because "
+              + ENDPOINT
+              + " is written as an IP address, which requires path-style S3 requests");
     }
     if (values.containsKey(CA) && s3.endpoint.startsWith("http:")) {
       throw invalid(ENDPOINT, s3.endpoint, "an https:// URL, or remove " + CA);

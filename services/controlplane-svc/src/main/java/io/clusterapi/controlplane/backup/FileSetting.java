@@ -17,7 +17,8 @@ record FileSetting(String key, Path path) {
       return ManifestText.decode(Files.readAllBytes(path));
     } catch (IOException e) {
       throw failure(
-          "cannot be read (%s). Create the file, and let controlplane-svc read it"
+          ("cannot be read (%s). Make sure that the file exists, and that controlplane-svc has"
+                  + " permission to read it")
               .formatted(PlainWords.of(e)));
     } catch (ManifestInvalid e) {
       throw failure("is not valid text. Encode it in UTF-8");
@@ -27,7 +28,8 @@ record FileSetting(String key, Path path) {
   String word() {
     String word = text().strip();
     if (!word.matches("[!-~]{1,256}")) {
-      throw failure("must contain exactly one word");
+      throw failure(
+          "must contain exactly one value of at most 256 ASCII characters, without spaces");
     }
     return word;
   }

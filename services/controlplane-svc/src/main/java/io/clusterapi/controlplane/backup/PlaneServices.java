@@ -165,7 +165,8 @@ class PlaneServices implements BackupJob.Plane {
 
     @Override
     public RuntimeException tooOld() {
-      return failure("its release does not support backups. Upgrade it");
+      return failure(
+          "the service runs a release that does not support backups. Upgrade the service");
     }
 
     private ServiceClient.Reply send(String step, byte[] body) {

@@ -225,7 +225,7 @@ public final class BootstrapData {
                               + source.name
                               + " with key "
                               + source.key
-                              + " does not exist; create it in the namespace of the config"));
+                              + " does not exist; create the Secret in the namespace of the KubeadmConfig"));
       resolved.add(withPassword(user, password));
     }
     return resolved;

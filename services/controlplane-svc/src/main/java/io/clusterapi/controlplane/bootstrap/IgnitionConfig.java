@@ -137,7 +137,9 @@ final class IgnitionConfig {
       return Base64.getDecoder().decode(file.content().replaceAll("\\s", ""));
     } catch (IllegalArgumentException e) {
       throw new BootstrapException(
-          "files: the content of " + file.path() + " is not base64; encode it or remove encoding");
+          "files: the content of "
+              + file.path()
+              + " is not base64; encode the content, or remove the file's encoding field");
     }
   }
 

@@ -30,7 +30,9 @@ public enum KubeadmApi {
     Semver version = parse(kubernetesVersion);
     if (version.isLowerThan(OLDEST)) {
       throw new BootstrapException(
-          "version: found " + kubernetesVersion + ", the oldest supported is v1.22.0");
+          "version: found "
+              + kubernetesVersion
+              + ", but the oldest supported Kubernetes version is v1.22.0");
     }
     return version.isLowerThan(FIRST_V1BETA4) ? V1BETA3 : V1BETA4;
   }

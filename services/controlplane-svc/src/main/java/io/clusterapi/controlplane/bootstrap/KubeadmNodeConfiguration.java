@@ -86,7 +86,8 @@ public final class KubeadmNodeConfiguration {
     JoinConfiguration given = spec == null ? new JoinConfiguration() : spec;
     if (given.controlPlane != null) {
       throw new BootstrapException(
-          "joinConfiguration.controlPlane: is set, but the machine is a worker; remove the field");
+          "joinConfiguration.controlPlane: is set, but the Machine is a worker; remove this field"
+              + " from the worker's joinConfiguration");
     }
     List<Taint> taints = new ArrayList<>();
     if (given.nodeRegistration != null && given.nodeRegistration.taints != null) {
@@ -167,9 +168,9 @@ public final class KubeadmNodeConfiguration {
     if (hashes.isEmpty() && !Boolean.TRUE.equals(token.unsafeSkipCAVerification)) {
       // Upstream would join without verifying the server. Here every cluster has its hashes.
       throw new BootstrapException(
-          "joinConfiguration.discovery.bootstrapToken.caCertHashes: no hash is known,"
-              + " since the cluster's CA is missing; "
-              + "restore it, or set unsafeSkipCAVerification to join without verification");
+          "joinConfiguration.discovery.bootstrapToken.caCertHashes: the hash cannot be computed,"
+              + " because the cluster's CA is missing; restore the CA, or set unsafeSkipCAVerification"
+              + " to join without verification");
     }
     Fields.put(target, "unsafeSkipCAVerification", token.unsafeSkipCAVerification);
     return node;
@@ -181,7 +182,8 @@ public final class KubeadmNodeConfiguration {
       throw new BootstrapException(
           "joinConfiguration.discovery.bootstrapToken."
               + field
-              + ": not set and not known yet; wait for the cluster's endpoint and token");
+              + ": not set, and cannot be filled in automatically until the cluster has its endpoint and"
+              + " a bootstrap token; wait until both exist");
     }
     return value;
   }

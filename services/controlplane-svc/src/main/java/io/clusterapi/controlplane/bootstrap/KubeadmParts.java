@@ -41,9 +41,9 @@ final class KubeadmParts {
     if (value != null && api == KubeadmApi.V1BETA3) {
       throw new BootstrapException(
           field
-              + ": needs Kubernetes v1.31 or newer, the machine has "
+              + ": needs Kubernetes v1.31 or newer, but the Machine has "
               + kubernetesVersion
-              + "; remove the field or upgrade");
+              + "; remove the field, or upgrade Kubernetes");
     }
   }
 

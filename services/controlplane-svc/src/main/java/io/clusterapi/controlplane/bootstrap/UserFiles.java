@@ -70,7 +70,7 @@ final class UserFiles {
                         + source.name
                         + " with key "
                         + source.key
-                        + " does not exist; create it in the namespace of the config"));
+                        + " does not exist; create the Secret in the namespace of the KubeadmConfig"));
   }
 
   /** Go would write a placeholder for an absent value. No such file reaches a machine. */
@@ -88,7 +88,8 @@ final class UserFiles {
         GoTemplate.AbsentValue absent = rendered.absent().get(0);
         throw new TemplateFailure(
             absent.line(),
-            absent.expression() + " has no value; the only variable is .controlPlane.version");
+            absent.expression()
+                + " has no value; the only variable that the template can use is .controlPlane.version");
       }
       if (rendered.text().getBytes(StandardCharsets.UTF_8).length > MAX_RENDERED_BYTES) {
         throw new BootstrapException(source + "the template produces more than 1 MiB; shorten it");
@@ -98,7 +99,8 @@ final class UserFiles {
       // The problem quotes words of the template.
       throw new BootstrapException(
           "%sline %d: %s. Correct the template, or use contentFormat Raw"
-              .formatted(source, e.line(), secret ? "cannot be rendered" : e.getMessage()));
+              .formatted(
+                  source, e.line(), secret ? "the template cannot be rendered" : e.getMessage()));
     } catch (LimitExceeded e) {
       throw new BootstrapException(source + e.getMessage());
     }

@@ -148,7 +148,7 @@ public final class AdminKubeconfig {
       config = YAML.readTree(kubeconfig);
     } catch (JsonProcessingException e) {
       // Jackson's own message quotes the text around the fault, which may be a key.
-      throw new PkiException("value: the kubeconfig is not readable YAML");
+      throw new PkiException("value: the kubeconfig in the Secret is not valid YAML");
     }
     if (config == null || !config.isObject()) {
       throw new PkiException("value: expected a kubeconfig (a YAML mapping)");
@@ -164,7 +164,8 @@ public final class AdminKubeconfig {
     try {
       return new String(Base64.getMimeDecoder().decode(text), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw new PkiException("value: client-certificate-data is not base64");
+      throw new PkiException(
+          "value: client-certificate-data in the Secret's kubeconfig is not valid base64");
     }
   }
 }

@@ -92,7 +92,8 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
    */
   public static CertificateAuthority from(Credentials credentials) {
     if (!credentials.hasKey()) {
-      throw new PkiException("tls.key: missing, the CA's private key is needed to sign");
+      throw new PkiException(
+          "tls.key: the CA's private key is missing, but is needed to sign certificates");
     }
     X509Certificate certificate;
     PrivateKey key;
@@ -111,7 +112,7 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
           "tls.crt: the certificate is not a CA certificate (CA:TRUE is missing)");
     }
     if (!KeyMatch.belongTogether(certificate.getPublicKey(), key)) {
-      throw new PkiException("tls.key: does not belong to the certificate in tls.crt");
+      throw new PkiException("tls.key: the private key does not match the certificate in tls.crt");
     }
     return new CertificateAuthority(certificate, key);
   }

@@ -38,7 +38,8 @@ public final class KeyPool implements KeySource, AutoCloseable {
 
   KeyPool(int size, SecureRandom random, Duration quiet) {
     if (size < 1) {
-      throw new IllegalArgumentException("A key pool holds at least 1 key pair, asked for " + size);
+      throw new IllegalArgumentException(
+          "The size of a key pool must be at least 1, found " + size);
     }
     this.random = random;
     this.places = new Semaphore(size);

@@ -42,6 +42,7 @@ final class KubeadmKeys {
     } catch (IOException e) {
       throw new IllegalStateException("A private key of this process cannot be encoded", e);
     }
-    throw new IllegalArgumentException("Keys are RSA or EC, found algorithm " + key.getAlgorithm());
+    throw new IllegalArgumentException(
+        "Only RSA and EC keys are supported, found algorithm " + key.getAlgorithm());
   }
 }

@@ -90,13 +90,14 @@ public record RotationKeys(Map<CertificatePurpose, Pair> byPurpose) {
       if (certificate.getNotBefore().toInstant().isAfter(now)
           || certificate.getNotAfter().toInstant().isBefore(now)) {
         throw new PkiException(
-            "tls.crt: is valid only from %s to %s"
+            "tls.crt: the certificate is expired or not yet valid; it is valid only from %s to %s"
                 .formatted(
                     certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant()));
       }
     }
     if (Pem.privateKey(next.key()).equals(Pem.privateKey(old.key()))) {
-      throw new PkiException("tls.key: is the key that the Cluster already uses");
+      throw new PkiException(
+          "tls.key: the Cluster already uses this private key; supply a new key");
     }
   }
 

@@ -68,7 +68,10 @@ public record RotationWrite(
     for (CertificatePurpose purpose : targets) {
       RotationKeys.Pair pair = keys.byPurpose().get(purpose);
       if (pair == null || !pair.mix(mix).hasKey()) {
-        throw new PkiException("Secret " + keysName() + " lacks a key; restore it from a backup");
+        throw new PkiException(
+            "Secret "
+                + keysName()
+                + " is missing a key that the rotation needs; restore the Secret from a backup");
       }
       String name = purpose.secretName(rotation.clusterName());
       Secret live =

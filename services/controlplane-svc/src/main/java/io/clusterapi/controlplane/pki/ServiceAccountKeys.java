@@ -20,7 +20,7 @@ public final class ServiceAccountKeys {
    */
   static void check(Credentials credentials) {
     if (!KeyMatch.belongTogether(publicKey(credentials), Pem.privateKey(credentials.key()))) {
-      throw new PkiException("tls.key: does not belong to the public key in tls.crt");
+      throw new PkiException("tls.key: the private key does not match the public key in tls.crt");
     }
   }
 

@@ -101,14 +101,14 @@ record S3Answer(int status, MultiMap headers, Buffer body) {
   private String advice() {
     if (status == 301 || code().equals("AuthorizationHeaderMalformed")) {
       String region = String.valueOf(headers.get("x-amz-bucket-region"));
-      return "spec.s3.region and spec.s3.endpoint must name the bucket's region"
+      return "spec.s3.region and spec.s3.endpoint must match the bucket's region"
           + (region.matches(S3Requests.AMAZON_REGION) ? ", " + region : "");
     }
     if (asksForAnotherTry() || holdsError() || status == 507) {
-      return "check the server, its load and its free space";
+      return "check the S3 server, its load and its free space";
     }
     return status == 401 || status == 403
-        ? "check the access key in spec.s3.secretName and its permissions"
+        ? "check the access key in the Secret of spec.s3.secretName, and that key's permissions"
         : "check spec.s3 and the bucket";
   }
 }

@@ -111,7 +111,8 @@ public final class SnapshotArchive {
   public void read(SnapshotManifest manifest, OutputStream plain) throws IOException {
     MeasuredStream read = unseal(path(manifest.cluster(), manifest.id()), LARGEST_SNAPSHOT, plain);
     if (read.size() != manifest.sizeBytes() || !read.sha256().equals(manifest.sha256())) {
-      throw SealException.damaged("the stored file does not have the snapshot's size and SHA-256");
+      throw SealException.damaged(
+          "the stored file does not match the snapshot's recorded size and SHA-256 checksum");
     }
   }
 

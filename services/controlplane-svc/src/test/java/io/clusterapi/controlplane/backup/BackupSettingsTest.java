@@ -57,7 +57,7 @@ class BackupSettingsTest {
           DIRECTORY keep=99999999999                   | capi.backup.keep is '9
           DIRECTORY retention=3                        | no setting capi.backup.retention
           S3 s3.endpoint=                              | also need capi.backup.s3.endpoint
-          S3 s3.endpoint=http://me:hunter2@localhost   | capi.backup.s3.endpoint must be
+          S3 s3.endpoint=http://me:hunter2@localhost   | capi.backup.s3.endpoint must consist of
           S3 s3.endpoint=http://127.0.0.1              | capi.backup.s3.path-style is 'false'
           S3 s3.path-style=yes                         | capi.backup.s3.path-style is 'yes'
           S3 s3.bucket=s3://backups                    | capi.backup.s3.bucket is 's3://backups'

@@ -178,7 +178,7 @@ class KubeadmConfigurationTest {
 
     assertThatThrownBy(
             () -> KubeadmNodeConfiguration.joinWorker(null, Specs.CLUSTER, withoutHash, "v1.31.2"))
-        .hasMessageContaining("caCertHashes: no hash is known");
+        .hasMessageContaining("caCertHashes: the hash cannot be computed");
     JsonNode asked =
         KubeadmNodeConfiguration.joinWorker(
             Specs.spec(

@@ -143,7 +143,7 @@ class CertificateAuthorityTest {
 
     assertThatThrownBy(() -> CertificateAuthority.from(mixed))
         .isInstanceOf(PkiException.class)
-        .hasMessage("tls.key: does not belong to the certificate in tls.crt");
+        .hasMessage("tls.key: the private key does not match the certificate in tls.crt");
   }
 
   @Test

@@ -116,7 +116,8 @@ public final class Authorization {
                         user,
                         right,
                         stored.isCutOff() && !right.scope().isEmpty()
-                            ? "RoleBindings are ignored while controlplane-svc does not answer"
+                            ? "permissions from RoleBindings are not in effect while controlplane-svc, which stores"
+                                + " them, does not answer"
                             : ""));
   }
 

@@ -118,10 +118,11 @@ public final class Escalation {
                     ApiFailure.of(
                         404,
                         "NotFound",
-                        ("roleRef of the RoleBinding names the %s %s, which does not exist"
-                                + " in the namespace %s; create it first")
+                        ("roleRef of the RoleBinding refers to the %s %s, which does not exist in the namespace"
+                                + " %s; create it first")
                             .formatted(kind, name, namespace)));
-    return findLack("roleRef names the %s %s, which has".formatted(kind, name), rules, namespace);
+    return findLack(
+        "roleRef refers to the %s %s, which has".formatted(kind, name), rules, namespace);
   }
 
   /**
@@ -140,8 +141,8 @@ public final class Escalation {
         .findFirst()
         .map(
             read ->
-                ("subjects includes ServiceAccounts of another namespace, but %s; ask a"
-                        + " user who has that permission")
+                ("the RoleBinding's subjects include ServiceAccounts of another namespace, which requires"
+                        + " permission to read them, but %s; ask a user who has that permission")
                     .formatted(read.refusal(user)));
   }
 
@@ -174,7 +175,7 @@ public final class Escalation {
         }
         if (held.stream().noneMatch(own -> own.covers(right, rule.except()))) {
           return Optional.of(
-              "%s a permission that the user lacks: %s%s; ask a user who has that permission"
+              "%s a permission that the user does not have: %s%s; ask a user who has that permission"
                   .formatted(
                       source,
                       right.refusal(user),
@@ -190,8 +191,8 @@ public final class Escalation {
     long total = bindings.sizeOf(namespace) + added;
     return added > 0 && total > MOST_ENTRIES
         ? Optional.of(
-            ("the ServiceAccounts, Roles and RoleBindings of the namespace would have %d"
-                    + " entries, but at most %d are allowed; delete some")
+            ("the ServiceAccounts, Roles and RoleBindings of the namespace would have %d entries"
+                    + " (objects, subjects and values in rules), but at most %d are allowed; delete some of them")
                 .formatted(total, MOST_ENTRIES))
         : Optional.empty();
   }

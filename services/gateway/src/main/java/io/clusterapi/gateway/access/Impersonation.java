@@ -50,7 +50,8 @@ public final class Impersonation {
       if (!groups.isEmpty() || !uid.isEmpty() || !extra.isEmpty()) {
         return Future.failedFuture(
             ApiFailure.badRequest(
-                "Impersonate-Group, -Uid and -Extra-* need a user: Impersonate-User is missing"));
+                "the headers Impersonate-Group, Impersonate-Uid and Impersonate-Extra-* require a user,"
+                    + " but Impersonate-User is missing"));
       }
       return Future.succeededFuture(user);
     }

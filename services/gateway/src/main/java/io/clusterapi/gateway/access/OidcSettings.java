@@ -46,7 +46,8 @@ public record OidcSettings(
   public OidcSettings {
     if (clientId.isBlank()) {
       throw new IllegalStateException(
-          "capi.oidc.client-id is not set: with capi.oidc.issuer, set it to the client that tokens are issued to");
+          "capi.oidc.client-id is not set, but capi.oidc.issuer requires it: set it to the ID of"
+              + " the client that tokens are issued to");
     }
     checkAddress("capi.oidc.issuer", issuer);
     keysUrl.ifPresent(url -> checkAddress("capi.oidc.jwks-url", url));

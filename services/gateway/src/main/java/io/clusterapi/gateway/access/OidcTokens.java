@@ -129,7 +129,8 @@ final class OidcTokens {
       refreshKeys();
       JwtClaims claims = consumer().processToClaims(token);
       if (nonce.isPresent() && !nonce.get().equals(claims.getClaimValueAsString("nonce"))) {
-        throw TokenRejections.reject("the token belongs to another sign-in (claim nonce)");
+        throw TokenRejections.reject(
+            "the token was issued for a different sign-in attempt (its nonce claim does not match)");
       }
       User user = readUser(claims);
       Instant until =
@@ -160,7 +161,7 @@ final class OidcTokens {
       try {
         keys.refresh();
       } catch (IOException | JoseException e) {
-        LOG.debugf("the keys of %s cannot be read: %s", settings.issuer(), rootMessage(e));
+        LOG.debugf("the signing keys of %s cannot be read: %s", settings.issuer(), rootMessage(e));
       }
     }
   }
@@ -190,7 +191,7 @@ final class OidcTokens {
     JsonNode document = Mapper.json().readTree(issuer.get(address).getBody());
     if (!document.path("issuer").asText().equals(settings.issuer())) {
       throw new IOException(
-          "%s names the issuer \"%s\", which is not capi.oidc.issuer"
+          "%s reports the issuer \"%s\", which does not match capi.oidc.issuer"
               .formatted(address, document.path("issuer").asText()));
     }
     String keys = document.path("jwks_uri").asText();
@@ -204,10 +205,11 @@ final class OidcTokens {
     String name = claims.getClaimValueAsString(settings.usernameClaim());
     if (name == null || name.isBlank()) {
       LOG.warnf(
-          "a valid OIDC token has no claim %s (capi.oidc.username-claim)",
+          "an OIDC token was rejected because it has no claim %s, which capi.oidc.username-claim"
+              + " specifies as the user name",
           settings.usernameClaim());
       throw TokenRejections.reject(
-          "the token has no claim %s (capi.oidc.username-claim)"
+          "the token has no claim %s, which capi.oidc.username-claim specifies as the user name"
               .formatted(settings.usernameClaim()));
     }
     // As in Kubernetes, an unverified address is refused. Some issuers send the flag as text.
@@ -231,7 +233,7 @@ final class OidcTokens {
   }
 
   private ApiFailure reportMissingKeys(Exception e) {
-    LOG.warnf("the keys of %s cannot be read: %s", settings.issuer(), rootMessage(e));
+    LOG.warnf("the signing keys of %s cannot be read: %s", settings.issuer(), rootMessage(e));
     return ApiFailure.unavailable(
         RETRY_AFTER_SECONDS,
         "the keys of the token's issuer (capi.oidc.issuer) cannot be read; try again shortly");

@@ -53,7 +53,7 @@ public record Right(
           // An unknown method must not pass as a write.
           default ->
               throw ApiFailure.methodNotAllowed(
-                  "%s is not allowed; GET, HEAD, POST, PUT, PATCH and DELETE are"
+                  "method %s is not allowed; use GET, HEAD, POST, PUT, PATCH or DELETE"
                       .formatted(method));
         };
     return new Right(

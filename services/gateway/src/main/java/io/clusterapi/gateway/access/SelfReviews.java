@@ -128,7 +128,8 @@ public final class SelfReviews {
       status.put("incomplete", true);
       status.put(
           "evaluationError",
-          "the host cluster's RBAC authorizes this user: ask its API server for these rules");
+          "this user is authorized by the host cluster's RBAC: request the user's rules from the"
+              + " host cluster's API server");
       return review;
     }
     addRule(

@@ -104,7 +104,8 @@ public final class StoredRights {
   static ApiFailure describeOutage() {
     return ApiFailure.unavailable(
         1,
-        "the gateway cannot confirm ServiceAccounts and RoleBindings, because controlplane-svc does not answer; try again shortly");
+        "the gateway cannot read the current ServiceAccounts and RoleBindings, because"
+            + " controlplane-svc does not answer; try again shortly");
   }
 
   private void startNext() {

@@ -75,7 +75,8 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
     }
     if (spec.hasNonNull("boundObjectRef")) {
       throw refuse(
-          "spec.boundObjectRef", "a token is bound only to its ServiceAccount; omit the field");
+          "spec.boundObjectRef",
+          "binding a token to an object other than its ServiceAccount is not supported; omit boundObjectRef");
     }
     JsonNode audiences = spec.path("audiences");
     if (spec.hasNonNull("audiences")
@@ -86,7 +87,7 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
                 .allMatch(AccountTokens.AUDIENCE::equals))) {
       throw refuse(
           "spec.audiences",
-          "found %s, but only the gateway can check its tokens; omit the field"
+          "found %s, but the gateway is the only supported audience; omit audiences from the request"
               .formatted(audiences));
     }
     checkKnown(sent, "", List.of("apiVersion", "kind", "metadata", "spec", "status"));

@@ -39,6 +39,6 @@ public record Answer(int code, ObjectNode body, List<String> warnings) {
 
   /** The reason for a refusal. */
   public String message() {
-    return body.path("message").asText("the server answered " + code);
+    return body.path("message").asText("the server answered with HTTP status " + code);
   }
 }

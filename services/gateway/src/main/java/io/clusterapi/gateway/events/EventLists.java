@@ -144,7 +144,9 @@ public final class EventLists {
   }
 
   private static String describeOutage(Owner owner) {
-    return "%s does not answer: events about its objects are missing".formatted(Owners.key(owner));
+    return ("the service at %s does not answer, so events about that service's objects are missing"
+            + " from this response")
+        .formatted(Owners.key(owner));
   }
 
   // Always a list, even for a single Event: the gateway does not know which service has it.

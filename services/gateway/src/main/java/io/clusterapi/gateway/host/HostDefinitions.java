@@ -72,8 +72,9 @@ final class HostDefinitions implements CollectionListener {
       throw ApiFailure.of(
           503,
           "ServiceUnavailable",
-          ("%s leaves %s to the host cluster: use its API server, and delete its"
-                  + " APIService %s.%s if that still points to the gateway")
+          ("the setting %s specifies that the host cluster, not the gateway, serves %s: send the"
+                  + " request to the host cluster's API server, and delete the APIService %s.%s there if it"
+                  + " still points to the gateway")
               .formatted(LeftVersions.KEY, path.apiVersion(), path.version(), path.group()));
     }
     List<String> warnings = List.of();
@@ -92,9 +93,9 @@ final class HostDefinitions implements CollectionListener {
   }
 
   private static String describe(String definition, String version) {
-    return ("CustomResourceDefinition %s serves %s, and the gateway's APIService for that"
-            + " version hides its objects: delete the definition, leave the version to the host"
-            + " cluster (%s), or run the gateway in another cluster")
+    return ("CustomResourceDefinition %s serves %s, but the gateway's APIService for that version"
+            + " hides the objects of this CRD: delete the CustomResourceDefinition, let the host"
+            + " cluster serve the version (setting %s), or run the gateway in another cluster")
         .formatted(
             definition,
             version,
@@ -137,8 +138,8 @@ final class HostDefinitions implements CollectionListener {
     }
     if (answer.code() == 403) {
       LOG.errorf(
-          "cannot read the versions of CRD %s, so the gateway assumes that its"
-              + " APIServices hide them all: %s",
+          "cannot read the versions of CRD %s, so the gateway assumes that each of them conflicts"
+              + " with one of the gateway's APIServices: %s",
           name, answer.message());
       served.forEach(version -> conflicts.add(group(name) + "/" + version));
     }

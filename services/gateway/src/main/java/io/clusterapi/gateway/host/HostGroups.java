@@ -47,8 +47,8 @@ public final class HostGroups {
     for (ProviderDescriptor provider : ProviderCatalog.all()) {
       if (left.displaces(provider) && owners.present().contains(provider.owner())) {
         throw new IllegalStateException(
-            ("%s leaves the kinds of %s to the host cluster (%s), but %s is set: remove"
-                    + " one of the two settings")
+            ("%s specifies that the host cluster serves the kinds of %s (%s), but %s is also set:"
+                    + " remove one of the two settings")
                 .formatted(
                     LeftVersions.KEY,
                     provider.owner().service(),

@@ -55,7 +55,7 @@ class ApiMetrics {
       durations.put(
           verb,
           Timer.builder("capi.api.request.duration")
-              .description("Time until the end of an answer, or until the start of a watch")
+              .description("Duration of API requests; for a watch, the time until the watch starts")
               .tag("verb", verb)
               .serviceLevelObjectives(BUCKETS)
               .register(metrics));

@@ -150,7 +150,10 @@ public final class InstallationReader {
       response.write(
           shaping.event(
               "ERROR",
-              ApiFailure.expired("the installed services have changed: list again").status()));
+              ApiFailure.expired(
+                      "the installed services have changed since this resourceVersion: list the services"
+                          + " again, and restart the watch")
+                  .status()));
       response.end();
       return;
     }

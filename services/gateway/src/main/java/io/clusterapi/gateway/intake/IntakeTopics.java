@@ -50,7 +50,7 @@ class IntakeTopics {
   void create(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent event) {
     // Without clients, the channels would fail the start.
     if (!ServerWait.await(setup::findObstacle, LOG::warn)) {
-      throw new ConfigurationException("stopped while it waited for Kafka");
+      throw new ConfigurationException("stopped while waiting for Kafka");
     }
     try {
       setup.run(TIMEOUT);

@@ -178,14 +178,15 @@ final class ManifestApplier {
       throw ApiFailure.of(
           403,
           "Forbidden",
-          "Secrets are not accepted on Kafka: send this one to the API over HTTPS, "
-              + "and assume that everybody who reads this topic knows its contents");
+          "Secrets are not accepted on Kafka: send this Secret to the API over HTTPS, and assume"
+              + " that everybody who reads this topic has seen its contents");
     }
     if (AccessKinds.contains(kind.kind())) {
       throw ApiFailure.of(
           403,
           "Forbidden",
-          "%ss are not accepted on Kafka, since a record does not name its author: send this one to the API over HTTPS"
+          ("%ss are not accepted on Kafka, because a Kafka record does not identify its author:"
+                  + " send this object to the API over HTTPS")
               .formatted(kind.kind()));
     }
     return kind;
@@ -267,7 +268,7 @@ final class ManifestApplier {
       return result
           .setCode(200)
           .setReason("Repeated")
-          .setMessage("this submission has already been applied")
+          .setMessage("this manifest record from Kafka has already been applied")
           .setResourceVersion(version(before));
     }
     if (reply.code() == 404) {

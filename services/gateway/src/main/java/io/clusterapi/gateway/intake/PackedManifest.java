@@ -56,7 +56,8 @@ final class PackedManifest {
     long values = TreeSize.of(object.tree()).values();
     if (values > Limits.OBJECT.maxNodes()) {
       throw ApiFailure.growsTooLarge(
-          "document %d: %s %s has %d values, and may have at most %d: remove some"
+          ("document %d: %s %s has %d values (fields and list items), but the limit is %d: make the"
+                  + " object smaller")
               .formatted(
                   object.documentIndex() + 1,
                   Results.cut(object.kind()),

@@ -86,7 +86,7 @@ record Submission(
     String key = record.key() == null ? "" : new String(record.key(), UTF_8);
     if (Math.max(key.length(), fields.getId().length()) > LONGEST_ID) {
       throw new Unreadable(
-          "the key has %d characters and the id %d; each may have at most %d"
+          "the record's key has %d characters and its id has %d; the limit for each is %d"
               .formatted(key.length(), fields.getId().length(), LONGEST_ID));
     }
     String namespace = orDefault(fields.getNamespace());
@@ -143,8 +143,8 @@ record Submission(
         return fields;
       }
       throw new Unreadable(
-          ("expected a ManifestSubmitted as defined in schemas/asyncapi.yaml, found a %s"
-                  + " with other fields")
+          ("expected a ManifestSubmitted as defined in schemas/asyncapi.yaml, found a record of the"
+                  + " Avro schema %s, which has different fields")
               .formatted(writer.getName()));
     } catch (EventCodec.UnreadableEvent e) {
       throw new Unreadable(e.getMessage());

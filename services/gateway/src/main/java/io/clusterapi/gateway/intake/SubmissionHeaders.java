@@ -89,7 +89,7 @@ final class SubmissionHeaders {
     return ignored.stream()
         .map(
             name ->
-                "header %s is unknown and has no effect; the gateway reads %s"
+                "header %s is unknown and has no effect; the supported headers are %s"
                     .formatted(Results.cut(name), String.join(", ", KNOWN)))
         .toList();
   }
@@ -120,7 +120,8 @@ final class SubmissionHeaders {
   private void require(String name, boolean agrees, String field) {
     if (values.containsKey(name) && !agrees) {
       throw new Submission.Unreadable(
-          "header %s: found \"%s\", but the field %s of the Avro value differs; set only the field"
+          ("header %s: found \"%s\", but the field %s of the record's Avro value has a different"
+                  + " value; remove the header, and set only the field")
               .formatted(name, text(name), field));
     }
   }

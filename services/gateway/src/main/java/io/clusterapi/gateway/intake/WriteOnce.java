@@ -178,7 +178,7 @@ final class WriteOnce {
         ApiFailure.of(
             409,
             "Conflict",
-            "the gateway rejected this object when it first read this record; submit the"
-                + " manifest again"));
+            "the gateway rejected this object when it first processed this Kafka record, and does"
+                + " not retry it; submit the manifest again as a new record"));
   }
 }

@@ -92,7 +92,7 @@ public class AuditTrail implements AccessLog {
   private void reportLoss(Audited event, Throwable failure) {
     lost.increment();
     LOG.warnf(
-        "audit event lost (%s): %s %s %s/%s answered %d to %s",
+        "audit event lost (%s): request %s %s %s/%s returned status %d to user %s",
         failure.getMessage(),
         event.getVerb(),
         event.getResource(),

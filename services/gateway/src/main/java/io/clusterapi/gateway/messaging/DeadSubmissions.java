@@ -16,7 +16,8 @@ class DeadSubmissions implements IncomingInterceptor {
   DeadSubmissions(MeterRegistry metrics) {
     counter =
         Counter.builder("capi.dlq.records")
-            .description("Records put aside because they could not be read or applied")
+            .description(
+                "Records copied to the dead-letter topic because they could not be read or applied")
             .register(metrics);
   }
 

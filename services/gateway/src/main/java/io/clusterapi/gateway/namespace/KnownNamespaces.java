@@ -177,7 +177,8 @@ public class KnownNamespaces implements Namespaces {
                 retry(() -> ensureExists(namespace));
               } else {
                 LOG.warnf(
-                    "cannot create the Namespace object of %s: %s", namespace, answer.message());
+                    "cannot create the Namespace object for namespace %s: %s",
+                    namespace, answer.message());
               }
             });
   }

@@ -66,7 +66,9 @@ final class AddonEffects {
     effects.forEach(plan::note);
     changes = !effects.isEmpty();
     if (ofCharts) {
-      plan.note("A HelmChartProxy may select other Clusters too. See: clusterctl rollout plan");
+      plan.note(
+          "Changing a HelmChartProxy may also affect other Clusters that it selects."
+              + " See: clusterctl rollout plan");
     }
   }
 

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 final class Checking {
   private static final int MAX_GROUPS = 50;
   private static final String CORRECT =
-      "Correct the object, or request the permission that it needs";
+      "Correct the object, or ask for the permission that you need to apply it";
   private static final String AGAIN = "Fix the errors, and run the check again";
 
   private final UserView view;
@@ -111,7 +111,7 @@ final class Checking {
           whole.unknown(
               Subjects.MANIFEST,
               "The check skips ServiceAccounts and RBAC objects",
-              "Try them with kubectl apply --dry-run=server"));
+              "Validate these objects with kubectl apply --dry-run=server"));
       return;
     }
     if (whole.name().isEmpty()) {
@@ -134,7 +134,7 @@ final class Checking {
           whole.unknown(
               Subjects.MANIFEST,
               answer.message(),
-              "Apply it to the host cluster, and leave it out of the files"));
+              "Apply this object to the host cluster, and remove it from the files that you check"));
     } else {
       findings.add(
           FieldRef.of(manifest, answer.body().at("/details/causes/0/field").asText())
@@ -177,7 +177,8 @@ final class Checking {
       findings.add(
           reference.unknown(
               Subjects.CLOUD,
-              "The kind does not belong to a built-in provider",
+              "The check skips the Cluster's cloud, because the Cluster's infrastructure kind does not"
+                  + " belong to a built-in provider",
               "Use the provider's own tools"));
       return;
     }
@@ -189,7 +190,7 @@ final class Checking {
               .unknown(
                   Subjects.MANIFEST,
                   "The control plane was not found, or is not of a built-in kind",
-                  "Add it to the files, or correct the reference"));
+                  "Add the control plane to the files that you check, or correct the reference"));
     }
     List<ObjectNode> owners =
         Stream.concat(

@@ -74,7 +74,7 @@ public final class Checks implements Endpoint {
                     Planning.kindOf(one).equals("Cluster")
                         && !CheckRequest.isSearchable(Planning.nameOf(one)))) {
       throw ApiFailure.badRequest(
-          "search: allowed only for a Cluster that clusterctl qualify creates");
+          "the request's field \"search\" is allowed only for a Cluster that clusterctl qualify creates");
     }
     List<Finding> findings =
         new Checking(new UserView(services, user), namespace, search, providers).run(manifests);

@@ -105,8 +105,9 @@ public final class ClusterWaits implements Endpoint {
     JsonNode objects = request.path("objects");
     ApiFailure refusal =
         ApiFailure.badRequest(
-            ("expected a timestamp in \"at\", and in \"objects\" the Cluster and at most"
-                    + " %d objects as returned by the API")
+            ("expected a timestamp in the field \"at\", and a list in the field \"objects\"."
+                    + " The list must include the Cluster, and can have at most %d objects, in the form that"
+                    + " the API returns")
                 .formatted(MAX_OBJECTS));
     if (objects.size() > MAX_OBJECTS || !objects.valueStream().allMatch(JsonNode::isObject)) {
       throw refusal;

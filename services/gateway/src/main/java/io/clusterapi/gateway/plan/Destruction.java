@@ -53,7 +53,8 @@ final class Destruction {
         Kinds.find(reference.path("apiGroup").asText(), reference.path("kind").asText())
             .filter(found -> ProviderCatalog.of(found.owner()).isPresent());
     if (kind.isEmpty() && reference.isObject()) {
-      plan.markIncomplete("The plan does not show the cloud resources of a foreign provider.");
+      plan.markIncomplete(
+          "The plan does not show the cloud resources of a provider that is not built in.");
     }
     if (kind.flatMap(found -> view.find(found, namespace, reference.path("name").asText()))
         .isEmpty()) {
@@ -82,8 +83,9 @@ final class Destruction {
     parts.path("gaps").forEach(gap -> plan.markIncomplete(gap.asText()));
     if (!parts.has("gaps")) {
       plan.markIncomplete(
-          "The provider has an earlier release, which does not list the volumes and load balancers"
-              + " of the cluster's workloads. They may be destroyed, or remain in the cloud.");
+          "The infrastructure provider runs an earlier release, which does not list the volumes"
+              + " and load balancers of the cluster's workloads."
+              + " Deleting the cluster may destroy these resources, or leave them in the cloud.");
     }
   }
 
@@ -129,8 +131,8 @@ final class Destruction {
             manager ->
                 plan.note(
                     manager
-                        + " manages the Cluster. Remove it from Git, or it will be"
-                        + " recreated as an empty cluster."));
+                        + " manages the Cluster. Remove the Cluster's manifest from Git; otherwise the Cluster"
+                        + " will be recreated, empty, after the deletion."));
     if (Protection.isOn(cluster)) {
       plan.note(
           "The deletion waits while the Cluster has the annotation " + Protection.ANNOTATION + ".");

@@ -116,7 +116,7 @@ final class Planning {
     if (!write.kind().equals(CLUSTER)
         && stored.get().at("/metadata/labels").has(TopologyLabels.OWNED)) {
       plan.note(
-          "%s %s belongs to the Cluster's topology, which may undo this. Change the Cluster instead."
+          "%s %s is managed by the Cluster's topology, which may undo this change. Change the Cluster instead."
               .formatted(kind, write.name()));
     }
     if (write.deletes()) {
@@ -162,7 +162,7 @@ final class Planning {
           nameOf(object),
           400,
           "",
-          "it belongs to Cluster %s, but the plan is for %s; create one plan for each cluster"
+          "the object belongs to Cluster %s, but the plan is for Cluster %s; create one plan for each cluster"
               .formatted(own, clusterName));
     }
   }
@@ -189,8 +189,8 @@ final class Planning {
         .ifPresent(
             found ->
                 plan.note(
-                    ("%s %s specifies a fixed image, so new Machines would run the old"
-                            + " version. clusterctl upgrade cluster also changes the image.")
+                    ("%s %s specifies a fixed image, so new Machines would still run the old Kubernetes version."
+                            + " To change the image together with the version, use clusterctl upgrade cluster.")
                         .formatted(kindOf(found), nameOf(found))));
   }
 
@@ -250,7 +250,7 @@ final class Planning {
     }
     if (written.stream().anyMatch(object -> kindOf(object).equals("ClusterClass"))) {
       plan.markIncomplete(
-          "Other Clusters that use the ClusterClass change too. See: clusterctl topology plan");
+          "Changing the ClusterClass also changes the other Clusters that use it. See: clusterctl topology plan");
     }
   }
 
@@ -303,7 +303,9 @@ final class Planning {
             (name, step) -> {
               if (step.waits()) {
                 plan.note(
-                    "An annotation holds the workers %s at %s.".formatted(name, step.version()));
+                    ("An annotation in the Cluster's topology postpones the upgrade of worker group %s, which"
+                            + " stays at version %s.")
+                        .formatted(name, step.version()));
               }
             });
   }

@@ -39,7 +39,8 @@ record ProposedWrite(String method, Kind kind, String version, String name, Json
       ProposedWrite write = read(change, field);
       if (!objects.add(write.kind().kind() + "/" + write.name())) {
         throw ApiFailure.badRequest(
-            field + ": an earlier change names the same object; combine the two changes");
+            field
+                + ": an earlier entry in the list of changes refers to the same object; combine the two entries");
       }
       writes.add(write);
     }
@@ -74,7 +75,7 @@ record ProposedWrite(String method, Kind kind, String version, String name, Json
                 () ->
                     ApiFailure.badRequest(
                         field
-                            + ": expected apiVersion and kind of a namespaced kind of Cluster API"));
+                            + ": expected the apiVersion and kind of a namespaced Cluster API kind"));
     String version = apiVersion.substring(apiVersion.indexOf('/') + 1);
     // The owner judges the name of a new object, and reports it at its field.
     if (!method.equals("POST")) {

@@ -29,7 +29,8 @@ public final class SafetyReports implements Endpoint {
   private static final int THREADS = 2;
   private static final int MAX_NAMESPACES = 1_000;
   private static final String LATE =
-      "the report timed out: choose one namespace, or run clusterctl get safety";
+      "the safety report timed out: select a single namespace, or get the report with the"
+          + " command \"clusterctl get safety\"";
 
   private final Plans.Services services;
   private final BackupStatusEndpoint backups;

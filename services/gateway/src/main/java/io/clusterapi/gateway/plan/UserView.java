@@ -182,7 +182,8 @@ final class UserView implements StoredObjects {
     largeValues += values > LARGE_OBJECT ? values : 0;
     if (largeValues > MOST_LARGE_VALUES) {
       throw ApiFailure.growsTooLarge(
-          "the large objects of this request have more than %d values: name fewer of them"
+          ("this request refers to too many large objects, which together have more than %d values"
+                  + " (fields and list items): include fewer objects")
               .formatted(MOST_LARGE_VALUES));
     }
     return answer;

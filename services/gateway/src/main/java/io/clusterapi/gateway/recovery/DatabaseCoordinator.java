@@ -173,7 +173,7 @@ public class DatabaseCoordinator {
                 return Future.succeededFuture(Optional.empty());
               }
               if (!reply.ok()) {
-                return Future.failedFuture("it answered " + reply.code());
+                return Future.failedFuture("it answered with HTTP status " + reply.code());
               }
               DatabaseState state = Mapper.value(reply.body(), DatabaseState.class);
               lastKnown.put(service.service(), state);

@@ -80,7 +80,7 @@ public final class DatabaseEndpoint implements Endpoint {
         .orElseThrow(
             () ->
                 ApiFailure.badRequest(
-                    "expected an object whose only field is step, with one of the values %s; found other content"
+                    "expected a request body whose only field is step, with one of the values %s; found other content"
                         .formatted(STEPS)));
   }
 
@@ -89,7 +89,8 @@ public final class DatabaseEndpoint implements Endpoint {
       throw ApiFailure.of(
           409,
           "Conflict",
-          "these services run an older release that cannot recover in place: %s. Finish the upgrade first"
+          ("these services run an older release that does not support recovery from a database"
+                  + " rollback: %s. Finish the upgrade of the management plane first")
               .formatted(String.join(", ", before.older())));
     }
     if (!before.silent().isEmpty()) {
@@ -99,16 +100,20 @@ public final class DatabaseEndpoint implements Endpoint {
               .formatted(String.join(", ", before.silent())));
     }
     if (step == Step.Hold) {
-      return new DatabaseOrder(step, "an administrator has said so", Map.of(), null);
+      return new DatabaseOrder(step, "an administrator has reported it", Map.of(), null);
     }
     boolean held = before.states().values().stream().anyMatch(one -> one.phase() == Phase.Held);
     if (step == Step.Resume && held) {
       throw ApiFailure.of(
-          409, "Conflict", "the clusters have not been compared since the database went back");
+          409,
+          "Conflict",
+          "the clusters cannot be resumed yet: the database went back to an earlier state, and the"
+              + " stored clusters have not yet been compared with what exists in the cloud");
     }
     if (DatabaseOrder.next(before.states(), Map.of()).values().stream()
         .anyMatch(order -> order.step() == Step.Hold)) {
-      throw ApiFailure.unavailable(2, "not all services hold their clusters yet; try again");
+      throw ApiFailure.unavailable(
+          2, "not all services have stopped reconciling their clusters yet; try again");
     }
     return step == Step.Rebuild ? DatabaseOrder.rebuild(before.states()) : DatabaseOrder.of(step);
   }

@@ -174,6 +174,6 @@ public class RecoveryCoordinator {
     }
     return reply.code() == 404
         ? Future.succeededFuture(Optional.empty())
-        : Future.failedFuture("it answered " + reply.code());
+        : Future.failedFuture("it answered with HTTP status " + reply.code());
   }
 }

@@ -65,8 +65,7 @@ public final class RecoveryEndpoint implements Endpoint {
   private static boolean asksToStart(JsonNode request) {
     if (!request.isObject() || request.size() != (request.path("start").isBoolean() ? 1 : 0)) {
       throw ApiFailure.badRequest(
-          "expected an object whose only field is start, with the value true or false;"
-              + " found other content");
+          "expected a request body whose only field is start, with the value true or false; found other content");
     }
     return request.path("start").asBoolean();
   }
@@ -76,7 +75,8 @@ public final class RecoveryEndpoint implements Endpoint {
       throw ApiFailure.of(
           409,
           "Conflict",
-          "all clusters would wait for services that do not answer: %s. Start them first"
+          ("the rebuild of the Kafka topics was not started, because these services do not answer: %s."
+                  + " A rebuild without them would block all clusters, so start them first")
               .formatted(String.join(", ", before.silent())));
     }
     if (!before.older().isEmpty()) {
@@ -93,7 +93,9 @@ public final class RecoveryEndpoint implements Endpoint {
             after ->
                 after.states().isEmpty()
                     ? Future.failedFuture(
-                        ApiFailure.unavailable(5, "no service has confirmed the start; try again"))
+                        ApiFailure.unavailable(
+                            5,
+                            "no service has confirmed that the rebuild of the Kafka topics has started; try again"))
                     : Future.succeededFuture(after));
   }
 

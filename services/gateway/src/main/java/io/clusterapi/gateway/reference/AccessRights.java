@@ -84,7 +84,7 @@ public final class AccessRights implements UserReview {
     String remedy =
         user.ofHost()
             ? "a role with that permission"
-            : ("a Role with that permission, or a grant with \"access: [%s]\""
+            : ("a Role with that permission, or a grant with \"access: [%s]\" in the gateway's roles file"
                     + " (capi.gateway.roles-file)")
                 .formatted(assume.name());
     return "spec.role is %s, but %s; the user needs %s"

@@ -60,19 +60,22 @@ public final class OperationRights implements UserReview {
 
   private enum Power {
     READ_ALL_KEYS(
-        "spec decides where the certificates and credentials of the namespace's Clusters"
-            + " are stored"),
+        "this object controls where the certificates and credentials of all Clusters in the"
+            + " namespace are stored"),
     READ_KEYS(
-        "a snapshot contains the certificates and credentials of the Cluster in spec.clusterName"),
-    DESTROY_CONTROL_PLANE("it destroys the control plane of the Cluster in spec.clusterName"),
+        "an etcd snapshot contains the certificates and credentials of the Cluster named in spec.clusterName"),
+    DESTROY_CONTROL_PLANE(
+        "this object requests the destruction of the control plane of the Cluster named in spec.clusterName"),
     REPLACE_KEYS(
-        "it replaces the certificates, credentials and Machines of the Cluster in"
-            + " spec.clusterName"),
-    DELETE_CLUSTER("it deletes the Cluster in spec.clusterName"),
-    HOLD_CLUSTERS("spec decides when the namespace's Clusters roll out their changes"),
+        "this object requests the replacement of the certificates, credentials and Machines of"
+            + " the Cluster named in spec.clusterName"),
+    DELETE_CLUSTER("this object requests the deletion of the Cluster named in spec.clusterName"),
+    HOLD_CLUSTERS("this object controls when the Clusters in its namespace roll out changes"),
     READ_WORKLOADS(
-        "it reads objects inside the namespace's Clusters with their kubeconfig Secrets"),
-    PREPARE_UPGRADE("it inspects the Cluster in spec.clusterName as an upgrade does");
+        "this object reads resources from the workload clusters in its namespace by using their"
+            + " kubeconfig Secrets"),
+    PREPARE_UPGRADE(
+        "this object requests upgrade pre-flight checks on the Cluster named in spec.clusterName");
 
     private final String why;
 
@@ -155,7 +158,9 @@ public final class OperationRights implements UserReview {
   private static String explain(Power power, Right right, User user) {
     return "%s, but %s; the user needs that permission for %s"
         .formatted(
-            power.why, right.refusal(user), right.name().isEmpty() ? "all of them" : right.name());
+            power.why,
+            right.refusal(user),
+            right.name().isEmpty() ? "all objects of that kind" : right.name());
   }
 
   /** Whether a write changes nothing that the services act on. */
@@ -223,7 +228,8 @@ public final class OperationRights implements UserReview {
       }
       String cause =
           keepsSpecAndStatus(change)
-              ? findOrderInMetadata(change).orElseThrow()
+              ? "changing "
+                  + findOrderInMetadata(change).orElseThrow()
                   + " needs the same permissions as the spec: "
               : "";
       return findRefusal(change.call(), findReach(change.object().path("spec")))

@@ -98,7 +98,8 @@ public final class PoolRights implements UserReview {
       if (needed.size() > MAX_POOLS) {
         return Future.failedFuture(
             change.forbid(
-                "spec names %d pools, at most %d are allowed".formatted(needed.size(), MAX_POOLS)));
+                "spec refers to %d address pools, but at most %d are allowed"
+                    .formatted(needed.size(), MAX_POOLS)));
       }
       return Future.all(needed.stream().map(right -> check(change, right)).toList()).mapEmpty();
     }
@@ -113,8 +114,7 @@ public final class PoolRights implements UserReview {
                       ? Future.succeededFuture()
                       : Future.failedFuture(
                           change.forbid(
-                              ("spec names the address pool %s, but %s; the user needs"
-                                      + " that permission")
+                              "spec refers to the address pool %s, but %s; grant the user that permission on the pool"
                                   .formatted(right.name(), right.refusal(user)))));
     }
   }

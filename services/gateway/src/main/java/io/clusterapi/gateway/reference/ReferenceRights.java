@@ -101,7 +101,7 @@ public final class ReferenceRights implements UserReview {
       if (fields.size() > MAX_REFERENCES) {
         return Future.failedFuture(
             change.forbid(
-                "spec names %d Secrets and ConfigMaps, at most %d are allowed"
+                "spec refers to %d Secrets and ConfigMaps, but at most %d are allowed"
                     .formatted(fields.size(), MAX_REFERENCES)));
       }
       List<Future<Void>> checks =
@@ -117,8 +117,8 @@ public final class ReferenceRights implements UserReview {
       String remedy =
           user.ofHost()
               ? "a role with that permission"
-              : "a Role with that permission, or a grant with \"secrets: read\""
-                  + " (capi.gateway.roles-file)";
+              : "a Role with that permission, or a grant with \"secrets: read\" in the gateway's roles"
+                  + " file (capi.gateway.roles-file)";
       return authorization
           .allows(user, right)
           .compose(
@@ -127,7 +127,7 @@ public final class ReferenceRights implements UserReview {
                       ? Future.succeededFuture()
                       : Future.failedFuture(
                           change.forbid(
-                              "%s names %s, but %s; the user needs %s"
+                              "%s refers to %s, but %s; the user needs %s"
                                   .formatted(field, source, right.refusal(user), remedy))));
     }
 

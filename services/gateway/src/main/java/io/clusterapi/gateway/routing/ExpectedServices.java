@@ -21,7 +21,8 @@ class ExpectedServices {
         .forEach(
             owner ->
                 Gauge.builder("capi.service.expected", () -> 1)
-                    .description("1 for each service whose address the gateway has")
+                    .description(
+                        "Always 1, with one series for each service whose URL is configured in the gateway")
                     .tag("deployment", owner.service())
                     .register(metrics));
   }

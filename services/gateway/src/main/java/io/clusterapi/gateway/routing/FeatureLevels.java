@@ -87,8 +87,7 @@ public final class FeatureLevels implements Endpoint {
   private Future<Answer> set(JsonNode wanted, boolean force) {
     if (!wanted.isInt() || wanted.asInt() < Features.FIRST_LEVEL || wanted.asInt() > newest) {
       throw ApiFailure.badRequest(
-          ("level: expected a number from %d to %d, the newest level that the gateway"
-                  + " knows; found %s")
+          "level: expected a number from %d to %d, the newest feature level that the gateway supports; found %s"
               .formatted(Features.FIRST_LEVEL, newest, wanted.isNumber() ? wanted : "no number"));
     }
     int level = wanted.asInt();
@@ -130,9 +129,9 @@ public final class FeatureLevels implements Endpoint {
       throw ApiFailure.of(
           409,
           "Conflict",
-          ("these objects need a feature level above %d: %s. Remove these fields and"
-                  + " objects, or use --force: an older version keeps them, but does not act on"
-                  + " them")
+          ("these objects use features that need a feature level above %d: %s."
+                  + " Remove the listed fields and objects, or use --force to lower the level anyway."
+                  + " An older release keeps such fields and objects, but does not act on them")
               .formatted(level, String.join("; ", users)));
     }
   }

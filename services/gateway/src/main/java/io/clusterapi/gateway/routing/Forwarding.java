@@ -179,7 +179,8 @@ public final class Forwarding {
         .compose(
             answer ->
                 answer.code() == 503 && answer.response().getHeader("Retry-After") != null
-                    ? Future.failedFuture("no process of the service is available")
+                    ? Future.failedFuture(
+                        "the service has no process that can handle requests right now")
                     : Future.succeededFuture());
   }
 

@@ -70,7 +70,8 @@ public final class Histories {
             readable ->
                 readable.containsAll(shown)
                     ? Future.succeededFuture()
-                    : Future.failedFuture("the user can no longer read all kinds in this history"));
+                    : Future.failedFuture(
+                        "the user no longer has permission to read every kind of object that this cluster's history shows"));
   }
 
   public void forward(

@@ -50,7 +50,8 @@ public final class MoveSteps {
   /** Runs a step in the service that the path names, or lists the services if it names none. */
   public Future<Answer> answer(HttpMethod method, User user, ApiPath path, byte[] body) {
     if (!method.equals(HttpMethod.POST)) {
-      throw ApiFailure.methodNotAllowed("moves support only POST: use clusterctl move");
+      throw ApiFailure.methodNotAllowed(
+          "the \"moves\" resource supports only POST requests: use clusterctl move");
     }
     return path.collection()
         ? Future.succeededFuture(listServices())

@@ -35,7 +35,8 @@ public final class OwnerLimits {
       throw ApiFailure.of(
           431,
           "RequestHeaderFieldsTooLarge",
-          "the credentials have %d bytes, at most %d are allowed: use a token with fewer groups"
+          ("the request's credentials are %d bytes long, but at most %d are allowed: use a token"
+                  + " with fewer groups")
               .formatted(bytes, MAX_CREDENTIAL_BYTES));
     }
   }
@@ -64,7 +65,7 @@ public final class OwnerLimits {
       throw ApiFailure.of(
           431,
           "RequestHeaderFieldsTooLarge",
-          "the headers other than credentials have %d bytes, at most %d are allowed"
+          "the headers other than credentials have %d bytes, but at most %d are allowed"
               .formatted(bytes, MAX_HEADER_BYTES));
     }
   }
@@ -77,7 +78,7 @@ public final class OwnerLimits {
       throw ApiFailure.of(
           414,
           "RequestURITooLong",
-          "path and query have %d bytes, at most %d are allowed"
+          "the path and query have %d bytes, but at most %d are allowed"
               .formatted(address.length(), MAX_ADDRESS_BYTES));
     }
   }

@@ -126,7 +126,9 @@ public final class OwnerWaits {
   private synchronized void noteAbsenceAndEnter(Waiter waiter, Caller caller) {
     Owner owner = waiter.owner;
     if (absences.putIfAbsent(owner, new Absence(nanos.getAsLong())) == null) {
-      LOG.infof("%s does not answer; its requests wait for it", owner.service());
+      LOG.infof(
+          "%s does not answer; requests for this service wait until it answers again",
+          owner.service());
       vertx.setTimer(PAUSE_MILLIS, timer -> probeAgain(owner));
     }
     enterIfAbsent(waiter, caller);

@@ -154,7 +154,10 @@ public final class OwnerWatch {
     try {
       deliver(line);
     } catch (RuntimeException failure) {
-      LOG.errorf(failure, "the watch of %s lost an event, and lists again", kind.plural());
+      LOG.errorf(
+          failure,
+          "the watch of %s lost an event, so the gateway lists these objects again",
+          kind.plural());
       version = "";
       ended.tryFail(failure);
     }

@@ -82,7 +82,7 @@ public final class Owners {
       throw ApiFailure.of(
           404,
           "NotFound",
-          "%s is not served here: no service that owns it is configured (%s)"
+          "%s is not available in this management plane: no service that owns it is configured (setting %s)"
               .formatted(kind.resourceName(), key(kind.owner())));
     }
     return url;

@@ -143,8 +143,10 @@ public class PlaneProbes {
     }
     Reply reply = call.result();
     return reply.code() == 404
-        ? "its version reports no diagnostics"
-        : "it answers " + reply.code() + detail(reply.body().path("message").asText(), plane);
+        ? "the service runs a version that does not support diagnostics"
+        : "it answers with HTTP status "
+            + reply.code()
+            + detail(reply.body().path("message").asText(), plane);
   }
 
   private static String detail(String text, boolean plane) {

@@ -46,7 +46,8 @@ public final class AnyClientCertificate extends X509ExtendedTrustManager {
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("the gateway's server trusts no servers");
+    throw new CertificateException(
+        "this trust manager verifies only client certificates, not server certificates");
   }
 
   @Override

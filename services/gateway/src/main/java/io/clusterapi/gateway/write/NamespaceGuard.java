@@ -62,7 +62,7 @@ public final class NamespaceGuard {
           ApiFailure.conflict(
               kind,
               "",
-              "%s are deleted only after the namespace's clusters have been deleted"
+              "%s can be deleted only after the namespace's clusters have been deleted"
                   .formatted(kind.resourceName())));
     }
     if (!call.mayCreate()) {

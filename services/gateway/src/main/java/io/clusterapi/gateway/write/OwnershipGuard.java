@@ -92,7 +92,10 @@ public final class OwnershipGuard implements UserReview, WriteReview {
               if (owner.ok()
                   && readUid(metadata).equals(readUid(reference))
                   && !releases(kind, metadata, change)) {
-                throw change.forbid("its owner, %s %s, exists".formatted(kind.kind(), name));
+                throw change.forbid(
+                    ("the garbage collector is not allowed to delete or orphan this object while its owner,"
+                            + " %s %s, still exists")
+                        .formatted(kind.kind(), name));
               }
               return null;
             });

@@ -117,7 +117,7 @@ class AccountTokensTest {
     assertFails(
         authorization.check(new User("other", "", List.of()), LIST),
         403,
-        "RoleBindings are ignored");
+        "permissions from RoleBindings are not in effect");
 
     objects.remove(2L);
     network = Future.succeededFuture();

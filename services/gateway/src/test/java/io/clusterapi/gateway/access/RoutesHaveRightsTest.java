@@ -137,7 +137,7 @@ class RoutesHaveRightsTest {
     for (String method : new String[] {"OPTIONS", "TRACE", "CONNECT", "PURGE"}) {
       assertThatThrownBy(() -> Right.of(method, path, Map.of()))
           .hasMessageContaining(method)
-          .hasMessageContaining("GET, HEAD, POST, PUT, PATCH and DELETE");
+          .hasMessageContaining("GET, HEAD, POST, PUT, PATCH or DELETE");
     }
   }
 

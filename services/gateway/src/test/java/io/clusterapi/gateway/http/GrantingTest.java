@@ -41,7 +41,7 @@ class GrantingTest {
   private static final String SECRETS =
       "[{'apiGroups':[''],'resources':['secrets'],'verbs':['get']}]";
   private static final String MAPS = SECRETS.replace("secrets", "configmaps");
-  private static final String LACKS = "a permission that the user lacks";
+  private static final String LACKS = "a permission that the user does not have";
 
   @TempDir static Path folder;
   private static GatewayServer gateway;

@@ -398,7 +398,8 @@ class HostAdmissionTest {
     Reply warned = client.post(deployments, deployment("a", 1));
 
     assertThat(warned.code()).isEqualTo(201);
-    assertThat(warned.response().getHeader("Warning")).contains("cannot compile it", "quantity");
+    assertThat(warned.response().getHeader("Warning"))
+        .contains("cannot compile the expression", "quantity");
     bind("failurePolicy: Ignore, " + validations, "validationActions: [Warn]");
     await()
         .until(

@@ -117,7 +117,7 @@ class HostWritesTest {
         aggregator.send("POST", configs, null, config, "X-Remote-User", "eve");
 
     assertThat(refused.message())
-        .contains("\"leak\" is forbidden: spec names Secret default/private");
+        .contains("\"leak\" is forbidden: spec refers to Secret default/private");
     assertThat(aggregator.send("POST", configs, null, config, "X-Remote-User", "ada").code())
         .isEqualTo(201);
   }

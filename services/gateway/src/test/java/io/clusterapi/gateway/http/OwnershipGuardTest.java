@@ -92,7 +92,7 @@ class OwnershipGuardTest {
     String dependant = createDependant("back", createCluster("back", "example.com/keep"));
 
     assertThat(collect("DELETE", dependant, null).message())
-        .contains("its owner, Cluster back, exists");
+        .contains("its owner, Cluster back, still exists");
     assertThat(collect("PATCH", dependant, NO_OWNERS).code()).isEqualTo(403);
     // The owner's finalizers remove its dependants in their order.
     delete(CLUSTERS + "/back");

@@ -189,7 +189,7 @@ class PlansTest {
     assertThat(forbidden.path("allowed").asBoolean()).isFalse();
     assertThat(forbidden.path("machines")).isEmpty();
     assertThat(plan(ADMIN, "other", delete("Machine", "m")).body().toString())
-        .contains("it belongs to Cluster demo");
+        .contains("the object belongs to Cluster demo");
   }
 
   @Test
@@ -245,7 +245,7 @@ class PlansTest {
     assertThat(
             plan(ADMIN, "demo", delete("Secret", "s").replace("cluster.x-k8s.io/v1beta2", "v1"))
                 .message())
-        .startsWith("changes[0]: expected apiVersion and kind");
+        .startsWith("changes[0]: expected the apiVersion and kind");
     assertThat(client.get(PLANS).code()).isEqualTo(405);
   }
 
@@ -284,7 +284,7 @@ class PlansTest {
     assertThat(summarize(requested, "objects", "name")).containsExactly("Create r", "Delete kept");
     assertThat(requested.at("/destroys/newestSnapshot/name").asText()).isEqualTo("newest");
     assertThat(requested.path("notes").toString())
-        .contains("Remove it from Git", "The deletion waits");
+        .contains("Remove the Cluster's manifest from Git", "The deletion waits");
     assertThat(plan(ADMIN, "kept", request.formatted("other")).body().has("destroys")).isFalse();
   }
 

@@ -89,7 +89,8 @@ class SessionRenewalTest extends TwoGateways {
     assertThat(List.of(statusAt(first), statusAt(second))).containsOnly(200);
 
     clock.advance(Duration.ofSeconds(1));
-    assertThat(browser.list(first, "default").message()).contains("has not confirmed your session");
+    assertThat(browser.list(first, "default").message())
+        .contains("has not been able to confirm your session");
     assertThat(statusAt(second)).isEqualTo(503);
     assertThat(issuer.refreshes).as("attempts within ten seconds").hasValue(1);
 

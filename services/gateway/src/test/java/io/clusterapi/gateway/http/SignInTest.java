@@ -195,7 +195,7 @@ class SignInTest extends TwoGateways {
     assertThat(finishFlow(issuer.authorize(address, Map.of()), "other=cookie"))
         .contains("did not begin in this browser");
     assertThat(finishFlow(issuer.authorize(address, Map.of("nonce", "other")), cookie))
-        .contains("ID token is not valid");
+        .contains("rejected the identity provider's ID token");
     assertThat(finishFlow(issuer.authorize(address, Map.of("code_challenge", "other")), cookie))
         .contains("invalid_grant");
     assertThat(
@@ -238,7 +238,7 @@ class SignInTest extends TwoGateways {
     assertThat(browser.list(first, "default").code()).isEqualTo(200);
     clock.advance(Duration.ofSeconds(1));
     assertThat(browser.list(first, "default").code()).isEqualTo(401);
-    assertThat(log).filteredOn(line -> line.contains("no refresh token")).hasSize(1);
+    assertThat(log).filteredOn(line -> line.contains("does not issue refresh tokens")).hasSize(1);
   }
 
   @Test

@@ -431,7 +431,8 @@ class ManifestApplierTest {
         run(ManifestAction.APPLY, MANIFEST + list.formatted("1,".repeat(1_000_000)));
 
     assertThat(object).extracting(ManifestResult::getCode).containsExactly(413);
-    assertThat(object.get(0).getMessage()).contains("document 3: ConfigMap big", "at most 64000");
+    assertThat(object.get(0).getMessage())
+        .contains("document 3: ConfigMap big", "the limit is 64000");
     assertThat(all).extracting(ManifestResult::getCode).containsExactly(413);
     assertThat(all.get(0).getMessage()).contains("document 3", "more than 200000 values");
     assertThat(audited).isEmpty();

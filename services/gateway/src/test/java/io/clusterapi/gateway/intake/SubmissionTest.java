@@ -77,7 +77,7 @@ class SubmissionTest {
 
     assertThatThrownBy(
             () -> Submission.read(record(0, "k", avro), new EventCodec(fingerprint -> newer)))
-        .hasMessageContaining("other fields");
+        .hasMessageContaining("different fields");
   }
 
   @Test

@@ -49,7 +49,8 @@ class OperationRightsTest {
 
     assertThat(refusal(rights, order("EtcdSnapshot", "shop"), null)).endsWith("for shop-ca");
     assertThat(refusal(rights, order("DeletionRequest", "shop"), null)).endsWith("for shop");
-    assertThat(refusal(rights, order("SnapshotStore", "web"), null)).endsWith("for all of them");
+    assertThat(refusal(rights, order("SnapshotStore", "web"), null))
+        .endsWith("for all objects of that kind");
   }
 
   @Test
@@ -59,7 +60,7 @@ class OperationRightsTest {
     recovery.withObject("/spec").put("originalClusterUID", "u0");
 
     assertThat(refusal(List.of((destroy + KEYS).split(",")), recovery, null))
-        .endsWith("for all of them");
+        .endsWith("for all objects of that kind");
     assertThat(refusal(List.of((destroy + "get secrets").split(",")), recovery, null)).isEmpty();
   }
 

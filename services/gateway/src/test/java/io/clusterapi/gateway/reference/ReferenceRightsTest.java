@@ -223,7 +223,7 @@ class ReferenceRightsTest {
 
     changed.withObject("/metadata/annotations").put(UsedSecrets.BOOTSTRAP_DATA, "private");
     assertThat(refusal(WRITER, kind, changed, old))
-        .contains(UsedSecrets.BOOTSTRAP_DATA + " names Secret team/private");
+        .contains(UsedSecrets.BOOTSTRAP_DATA + " refers to Secret team/private");
   }
 
   @ParameterizedTest
@@ -253,7 +253,8 @@ class ReferenceRightsTest {
     ObjectNode identity = empty(kind);
     identity.withObject("/spec/clientSecret").put("name", "private").put("namespace", "other");
 
-    assertThat(refusal(READER, kind, identity, null)).contains("spec names Secret other/private");
+    assertThat(refusal(READER, kind, identity, null))
+        .contains("spec refers to Secret other/private");
   }
 
   @Test

@@ -81,7 +81,8 @@ class FindTemplates implements OperationHandler {
               if (!exists) {
                 throw OperationFailure.transientProblem(
                     "WaitingForTemplate",
-                    "%s %s does not exist, so no Machine is deleted for a replacement. Apply the template, or correct the reference"
+                    ("%s %s does not exist, so replacement Machines cannot be created, and no Machine is"
+                            + " deleted for now. Apply the template, or correct the reference")
                         .formatted(template.kind(), template.name()),
                     null);
               }

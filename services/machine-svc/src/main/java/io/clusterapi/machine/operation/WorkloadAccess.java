@@ -60,7 +60,8 @@ public class WorkloadAccess {
     try {
       request = Mapper.json().readTree(attempt.intent().request());
     } catch (java.io.IOException e) {
-      throw OperationFailure.terminal("BadRequest", "the operation's request cannot be read");
+      throw OperationFailure.terminal(
+          "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }
     String cluster = request.path("cluster").asText();
     String namespace = request.path("namespace").asText();
@@ -79,7 +80,7 @@ public class WorkloadAccess {
                                       + namespace
                                       + "/"
                                       + cluster
-                                      + "-kubeconfig has no key named value"));
+                                      + "-kubeconfig has no key named value, which must contain the kubeconfig"));
               try {
                 return visits.visit(
                     namespace + "/" + cluster,

@@ -99,7 +99,8 @@ public final class AwsInheritance implements Inheritance {
             .collect(Collectors.joining(","));
     if (zones.isEmpty()) {
       throw refusal(
-          "spec.network.subnets is empty. Wait until upstream Cluster API has created the network");
+          "spec.network.subnets is empty. Wait until the upstream Cluster API installation that"
+              + " manages the cluster has created the network");
     }
     return List.of(
         Named.of(

@@ -87,7 +87,8 @@ public final class AwsMachineController
             machine ->
                 Diagnosis.at(
                         "spec.cloudInit.insecureSkipSecretsManager",
-                        "nodeadm reads only the user data and cannot fetch bootstrap data from a secret")
+                        "nodeadm reads its bootstrap data only from the instance's user data, and cannot fetch"
+                            + " it from an AWS secret")
                     .fixInTemplate("set it to true"));
   }
 
@@ -193,7 +194,9 @@ public final class AwsMachineController
           HostPlacement.CONDITION,
           Severity.Warning,
           HostPlacement.REASON,
-          "spec.subnet.id keeps this control plane in %s, although Machine %s was meant for %s. To survive the loss of a zone, use a new template without spec.subnet, or with filters that match a subnet in each zone"
+          ("spec.subnet.id places every control plane instance in zone %s, although Machine %s was"
+                  + " assigned to %s. To survive the loss of a zone, use a new template without spec.subnet,"
+                  + " or with filters that match a subnet in each zone")
               .formatted(zone, request.machine(), request.failureDomain()));
     } else {
       conditions.reportPlacement(request, zone);

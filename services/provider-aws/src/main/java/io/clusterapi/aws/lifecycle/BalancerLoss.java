@@ -17,10 +17,10 @@ final class BalancerLoss {
         .filter(part -> !part.exists() && Balancer.isHostFixed(object))
         .map(
             part ->
-                ("Load balancer %s no longer exists, but this provider did not delete it. A new one"
-                        + " would not get the address %s, which the Nodes and kubeconfigs contain."
-                        + " To recover, restore an etcd snapshot into a new Cluster. Without a"
-                        + " snapshot, first copy etcd's data from a control plane instance")
+                ("Load balancer %s no longer exists, but this provider did not delete it."
+                        + " A new load balancer would not get the address %s, which the Nodes and kubeconfigs use."
+                        + " To recover, take an existing etcd snapshot, or copy etcd's data from a control plane"
+                        + " instance if you have none, and restore it into a new Cluster")
                     .formatted(
                         Balancer.PRIMARY.nameIn(object, cluster),
                         Balancer.findHost(object).orElseThrow()));
@@ -35,7 +35,7 @@ final class BalancerLoss {
                 Balancer.findHost(object)
                     .map(
                         host ->
-                            "Load balancer %s was recreated: %s must point to %s"
+                            "Load balancer %s was recreated: update your DNS record for %s to point to %s"
                                 .formatted(
                                     part.attribute("name"), host, part.attribute("dnsName"))));
   }

@@ -106,8 +106,7 @@ final class ClusterReporting {
                 AwsConditions.LOAD_BALANCER,
                 Severity.Info,
                 "WaitForControlPlane",
-                ("waiting for KubeadmControlPlane %s: the load balancer needs its bindPort"
-                        + " as the target port")
+                "waiting for KubeadmControlPlane %s, whose bindPort determines the load balancer's target port"
                     .formatted(name))
             .summarize(AwsConditions.OF_CLUSTERS)
             .list();

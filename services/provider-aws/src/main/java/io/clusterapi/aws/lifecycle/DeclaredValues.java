@@ -30,7 +30,7 @@ final class DeclaredValues {
     // Go's clients write false for a flag that the user has left out.
     if (!Boolean.FALSE.equals(declared) && !canonical(declared).equals(canonical(actual))) {
       differences.add(
-          "spec.network.%s is %s, but the cluster uses %s"
+          "spec.network.%s is %s, but the actual value in AWS is %s"
               .formatted(field, declared, Objects.toString(actual, "none")));
     }
     return declared;

@@ -53,8 +53,8 @@ public final class FargateProfileController
     if (!(cluster instanceof EksNetwork)) {
       return Optional.of(
           refused(
-              ("spec.clusterName: expected a Cluster with an AWSManagedControlPlane, found"
-                      + " %s, which has none")
+              ("spec.clusterName: Cluster %s has no AWSManagedControlPlane, but a Fargate profile"
+                      + " requires an EKS cluster")
                   .formatted(snapshot.cluster())));
     }
     if (!InfraContract.isClusterProvisioned(cluster)) {

@@ -39,7 +39,9 @@ final class PrincipalUsage {
       if (!seen.add(identity)) {
         return refuse(
             "InvalidIdentity",
-            Diagnosis.of("%s gets its credentials from itself".formatted(identity))
+            Diagnosis.of(
+                    "%s is its own source identity, directly or through a cycle of other identities"
+                        .formatted(identity))
                 .fix("correct spec.sourceIdentityRef")
                 .about("spec.identityRef"));
       }
@@ -84,7 +86,7 @@ final class PrincipalUsage {
       return refuse(
           "NotSupported",
           Diagnosis.of(
-                  "Expected the provider's own identity to be %s, found %s"
+                  "To use the provider's own credentials, the identity reference must be %s, but it is %s"
                       .formatted(AwsIdentity.OWN, identity))
               .about("spec.identityRef"));
     }
@@ -117,14 +119,16 @@ final class PrincipalUsage {
             UNAUTHORIZED,
             Diagnosis.of(
                     "%s does not allow the namespace %s".formatted(identity, snapshot.namespace()))
-                .fix("add it to spec.allowedNamespaces.list")
+                .fix("add the namespace to the identity's spec.allowedNamespaces.list")
                 .about("spec.identityRef"));
   }
 
   private static Optional<Refusal> missing(AwsIdentity identity) {
     return refuse(
         "PrincipalNotFound",
-        Diagnosis.of("The cluster needs %s to call AWS, but it does not exist".formatted(identity))
+        Diagnosis.of(
+                "The cluster needs %s to call AWS, but that identity does not exist"
+                    .formatted(identity))
             .fix("create it")
             .about("spec.identityRef"));
   }

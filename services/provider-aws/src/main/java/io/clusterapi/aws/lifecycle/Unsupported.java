@@ -114,7 +114,7 @@ final class Unsupported {
             Diagnosis.at(
                     "%s.name".formatted(Balancer.SECONDARY.field()),
                     "the primary load balancer already has the name %s".formatted(name))
-                .fix("remove the secondary one, and add it with another name"))
+                .fix("remove the secondary load balancer, and add it with another name"))
         : Optional.empty();
   }
 
@@ -143,7 +143,7 @@ final class Unsupported {
             AwsConditions.SUBNETS,
             Diagnosis.at(
                     "spec.network.vpc.cidrBlock",
-                    "%s is too small for the default subnets in this number of zones"
+                    "the range %s is too small to split into the default subnets for all of the cluster's zones"
                         .formatted(ClusterParts.vpcCidr(cluster)))
                 .fix("declare spec.network.subnets"))
         : Optional.empty();
@@ -163,7 +163,8 @@ final class Unsupported {
           AwsConditions.SUBNETS,
           Diagnosis.at(
               "spec.network.subnets",
-              "expected the subnets to use in the existing VPC %s, found none"
+              ("the cluster uses the existing VPC %s, but lists no subnets: list the subnets that the"
+                      + " cluster should use")
                   .formatted(network.vpc.id)));
     }
     return Optional.empty();
@@ -191,7 +192,8 @@ final class Unsupported {
             AwsConditions.SECURITY_GROUPS,
             Diagnosis.at(
                     "spec.network.securityGroupOverrides.%s".formatted(role),
-                    "the machines use %s, which cannot change".formatted(used.id()))
+                    "the machines already use security group %s, and the provider cannot switch them to another group"
+                        .formatted(used.id()))
                 .fix("restore the previous value"));
       }
     }

@@ -23,7 +23,7 @@ final class UnsupportedIpv6 {
           AwsConditions.VPC,
           Diagnosis.at(
                   "spec.network.vpc.ipv6",
-                  "the cluster was created %s IPv6, and a change is not supported"
+                  "the cluster was created %s IPv6, and IPv6 cannot be turned on or off afterward"
                       .formatted(enabled ? "without" : "with"))
               .fix(enabled ? "leave it out" : "set it again"));
     }
@@ -35,7 +35,7 @@ final class UnsupportedIpv6 {
         ? Optional.of(
             Diagnosis.at(
                     "spec.assignPrimaryIPv6",
-                    "enabled is not supported in a cluster without spec.network.vpc.ipv6")
+                    "this field can be set to enabled only if the cluster sets spec.network.vpc.ipv6")
                 .fixInTemplate("leave it out"))
         : Optional.empty();
   }

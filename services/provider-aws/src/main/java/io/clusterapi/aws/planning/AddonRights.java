@@ -38,8 +38,8 @@ public final class AddonRights {
   /** A denial is no proof: AWS's own policy for the driver allows only tagged volumes. */
   private static Probe<?> probe(Site site, String profile, List<String> actions) {
     String remedy =
-        "Unless a narrower policy allows these actions, attach the policy printed by:"
-            + " clusterctl generate policy -f FILE --addons";
+        "Unless the role already allows these actions on the specific resources that the add-ons"
+            + " use, attach the policy printed by: clusterctl generate policy -f FILE --addons";
     Question question = site.question(Subjects.RIGHTS, "spec.iamInstanceProfile", remedy);
     return Probe.of(
         question,
@@ -50,8 +50,8 @@ public final class AddonRights {
                 ? question.passed(
                     "The control plane's IAM role has the permissions that the add-ons need")
                 : question.unknown(
-                    ("The add-ons need %s, which the instance profile %s does not allow on"
-                            + " all resources")
+                    ("The add-ons need %s, but the instance profile %s does not allow these actions for all"
+                            + " resources (\"*\")")
                         .formatted(Complaints.list(new TreeSet<>(denied)), profile),
                     remedy));
   }

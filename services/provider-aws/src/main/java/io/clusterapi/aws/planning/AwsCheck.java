@@ -73,7 +73,8 @@ public final class AwsCheck implements CheckRules {
         cluster.question(
             Subjects.CREDENTIALS,
             "spec.identityRef",
-            "Correct the access keys of the identity or of the provider"),
+            "Correct the AWS access keys of the identity in spec.identityRef, or the provider's own"
+                + " access keys if the cluster uses those"),
         cluster.account(),
         new Caller(),
         "AWS accepts the credentials");
@@ -105,12 +106,13 @@ public final class AwsCheck implements CheckRules {
               Map<String, Boolean> denied = new TreeMap<>(all);
               if (denied.keySet().removeAll(OPTIONAL_RIGHTS) && denied.isEmpty()) {
                 return question.passed(
-                    "IAM allows the required actions, but may deny the optional "
+                    "IAM allows the required actions, but may deny these optional actions: "
                         + Complaints.list(new TreeSet<>(all.keySet())));
               }
               if (denied.isEmpty()) {
                 return question.passed(
-                    "IAM allows the %d actions that are not tied to a specific resource"
+                    ("IAM allows the %d required actions that were checked; actions that are limited to"
+                            + " specific resources or conditions are not checked")
                         .formatted(actions.size()));
               }
               String names = Complaints.list(denied.keySet());
@@ -157,7 +159,7 @@ public final class AwsCheck implements CheckRules {
                   site.question(
                       Subjects.NETWORK,
                       "spec.network.vpc.id",
-                      "Use a VPC in this account and region, or leave the field out"),
+                      "Use a VPC in this account and region, or remove spec.network.vpc.id"),
                   "the VPC " + Sketch.read(spec, Params.ExistingVpc.class).id(),
                   true);
           case PartKinds.BALANCER_SUBNET ->
@@ -259,7 +261,8 @@ public final class AwsCheck implements CheckRules {
         if (isGiven(hosts.key())) {
           boolean own =
               Mapper.toTree(site.object()).at("/" + hosts.keyField().replace('.', '/')).isTextual();
-          String remedy = "Import the key pair, or use another; an empty name means no key pair";
+          String remedy =
+              "Import the SSH key pair into EC2, use another key pair, or set an empty name to use none";
           Question question =
               own
                   ? site.question(Subjects.KEY_PAIR, hosts.keyField(), remedy)
@@ -316,7 +319,7 @@ public final class AwsCheck implements CheckRules {
         site.question(
             Subjects.PLACEMENT,
             named ? "spec.subnet.id" : "spec.subnet.filters",
-            "Use a new template without subnet, or with filters that match a subnet in each failure domain");
+            "Use a new template without spec.subnet, or with filters that match a subnet in each failure domain");
     return Optional.of(
         Probe.of(
             question,
@@ -332,9 +335,10 @@ public final class AwsCheck implements CheckRules {
     List<String> served = Balancer.PRIMARY.zones(cluster.parts());
     return served.isEmpty() || served.contains(zone)
         ? question.passed(
-            "The whole control plane runs in %s, and fails if that zone fails".formatted(zone))
+            "The whole control plane runs in zone %s, so an outage of that zone would stop it"
+                .formatted(zone))
         : question.failed(
-            "The subnet is in %s, but the load balancer forwards only to %s"
+            "The control plane's subnet is in zone %s, but the load balancer forwards traffic only to %s"
                 .formatted(zone, String.join(", ", served)));
   }
 
@@ -344,7 +348,7 @@ public final class AwsCheck implements CheckRules {
     return lacking.isEmpty()
         ? question.passed("Found a subnet in " + String.join(", ", domains))
         : question.failed(
-            "A Machine in %s would get no instance: the field matches %s"
+            "Machines in the failure domains %s would have no subnet to launch in, because this field matches %s"
                 .formatted(String.join(", ", lacking), found));
   }
 
@@ -390,8 +394,8 @@ public final class AwsCheck implements CheckRules {
         site.question(
             Subjects.ROLE,
             profileField(site),
-            "Create it, for example with clusterawsadm and examples/clusterawsadm.yaml, or use"
-                + " another instance profile");
+            "Create the instance profile, for example with clusterawsadm and"
+                + " examples/clusterawsadm.yaml, or use another instance profile");
     return profileNames(sketch)
         .map(
             name ->

@@ -52,14 +52,14 @@ public final class AwsQuotas {
         site.question(
             Subjects.QUOTA,
             "spec.network.vpc.availabilityZoneUsageLimit",
-            "Use fewer zones, release addresses, or ask AWS for a higher quota");
+            "Use fewer zones, release unused Elastic IPs, or ask AWS for a higher quota");
     ofParts(cluster, PartKinds.ELASTIC_IP, addresses, new AddressesLeft(), "Elastic IPs")
         .ifPresent(probes::add);
     Question vpcs =
         site.question(
             Subjects.QUOTA,
             "spec.network.vpc",
-            "Use an existing VPC, delete one, or ask AWS to raise the quota " + VPC_CODE);
+            "Use an existing VPC, delete an unused VPC, or ask AWS to raise the quota " + VPC_CODE);
     ofParts(cluster, PartKinds.VPC, vpcs, new VpcsLeft(), "VPCs").ifPresent(probes::add);
 
     Map<CpuQuota, List<Launches>> byQuota = new LinkedHashMap<>();

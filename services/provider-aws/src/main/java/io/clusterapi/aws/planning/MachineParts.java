@@ -400,9 +400,8 @@ public final class MachineParts {
     }
     boolean isPublic = Boolean.TRUE.equals(spec.publicIP);
     return Optional.of(
-        ("spec.publicIP is %s, and the cluster has no %s subnet%s: add one to its"
-                + " spec.network.subnets, or replace the Machine with one that can use a listed"
-                + " subnet")
+        ("spec.publicIP is %s, and the cluster has no %s subnet%s: add one to the cluster's"
+                + " spec.network.subnets, or replace the Machine with one that can use a listed subnet")
             .formatted(
                 isPublic,
                 isPublic ? "public" : "private",

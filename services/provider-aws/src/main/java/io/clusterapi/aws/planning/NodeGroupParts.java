@@ -64,7 +64,8 @@ public final class NodeGroupParts {
       return Optional.of(
           Diagnosis.at(
               "spec.remoteAccess.sshKeyName",
-              "expected the name of an SSH key here or in the control plane, found none"));
+              "remote access needs an SSH key: set its name in this field, or in spec.sshKeyName of"
+                  + " the AWSManagedControlPlane"));
     }
     return hasSubnets() ? Optional.empty() : common.unknownZone();
   }
@@ -158,9 +159,8 @@ public final class NodeGroupParts {
         .filter(kept -> !kept.isEmpty() && !kept.equals(wanted))
         .map(
             kept ->
-                ("spec.failureDomains of the MachinePool: found %s, but EKS keeps a node"
-                        + " group in its original zones, %s: set those zones again, or create"
-                        + " another pool")
+                ("spec.failureDomains of the MachinePool: the value is now %s, but EKS cannot move a node"
+                        + " group out of its original zones, %s: restore those zones, or create another pool")
                     .formatted(String.join(", ", wanted), String.join(", ", kept)));
   }
 

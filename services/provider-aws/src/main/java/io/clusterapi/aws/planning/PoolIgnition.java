@@ -41,24 +41,28 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
 
     if (bucket == null) {
       return Optional.of(
-          Diagnosis.at("spec.ignition.storageType", "ClusterObjectStore needs a bucket")
-              .fix("set spec.s3Bucket of the AWSCluster, or use UnencryptedUserData"));
+          Diagnosis.at(
+                  "spec.ignition.storageType",
+                  "the storage type ClusterObjectStore needs an S3 bucket")
+              .fix(
+                  "set spec.s3Bucket of the AWSCluster, or use the storage type UnencryptedUserData"));
     }
     if (BucketParts.urlSeconds(bucket) != null) {
       return Optional.of(
           Diagnosis.at(
                   "spec.ignition.storageType",
-                  "ClusterObjectStore cannot use presigned URLs, which would expire in the launch"
-                      + " template")
+                  "the storage type ClusterObjectStore cannot use presigned URLs, which would expire in"
+                      + " the launch template")
               .fix(
-                  "replace presignedURLDuration of the AWSCluster with instance profiles, or use"
-                      + " UnencryptedUserData"));
+                  "in spec.s3Bucket of the AWSCluster, replace presignedURLDuration with instance"
+                      + " profiles, or use the storage type UnencryptedUserData"));
     }
     return BucketParts.nodeFolder(bucket, clusterParts).isPresent()
         ? Optional.empty()
         : Optional.of(
             Diagnosis.at(
-                    "spec.ignition.storageType", "ClusterObjectStore is waiting for the bucket")
+                    "spec.ignition.storageType",
+                    "the storage type ClusterObjectStore needs the S3 bucket, which is not ready yet")
                 .fix("see the condition S3BucketCreated of the AWSCluster"));
   }
 

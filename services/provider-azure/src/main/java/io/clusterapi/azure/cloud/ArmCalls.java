@@ -238,7 +238,7 @@ public final class ArmCalls {
                 AzureFailures.exception(
                     Category.NOT_YET,
                     "MissingSubscriptionRegistration",
-                    "Azure lists no VM sizes for the subscription until you run az provider"
+                    "Azure lists no VM sizes, because the subscription is not registered: run az provider"
                         + " register --namespace Microsoft.Compute"));
   }
 

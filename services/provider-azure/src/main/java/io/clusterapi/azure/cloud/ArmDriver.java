@@ -170,7 +170,8 @@ abstract class ArmDriver implements PartDriver {
                 throw AzureFailures.exception(
                     Category.ENDED,
                     "",
-                    id + " was deleted, and a resource with another owner now has its name");
+                    id
+                        + " was deleted; the resource that now has this name belongs to another owner");
               }
             });
   }

@@ -97,7 +97,8 @@ public final class AzureFailures {
             Diagnosis.of(
                     "%s got no answer from Azure%s"
                         .formatted(action, PlainWords.inBrackets(failure)))
-                .meanwhile("the provider checks the result before it tries again"),
+                .meanwhile(
+                    "the provider checks whether the call took effect before it tries again"),
             Optional.empty()),
         failure);
   }
@@ -204,8 +205,8 @@ public final class AzureFailures {
     String cluster = AzureTags.clusterOf(found);
     String owner =
         cluster.isEmpty()
-            ? "If nobody needs it, delete it. Otherwise"
-            : "It was created for a cluster named %s. If that cluster still needs it,"
+            ? "If that resource is unused, delete it. Otherwise"
+            : "That resource was created for a cluster named %s. If that cluster still needs it,"
                 .formatted(cluster);
     return exception(
         Category.INVALID,

@@ -57,7 +57,9 @@ public final class AzureInheritance implements Inheritance {
             : null;
     if (found == null || !AzureTags.isOwned(found, upstreamObject.owner().cluster())) {
       throw Inheritance.refusal(
-          "spec.providerID is %s, but Azure shows no such virtual machine of cluster %s with this object's name. Check the identity, or delete the Machine"
+          ("spec.providerID is %s, but either Azure has no virtual machine with that ID, or the"
+                  + " virtual machine does not belong to cluster %s, or its name differs from this object's name."
+                  + " Check the cluster's AzureClusterIdentity, or delete the Machine")
               .formatted(upstreamObject.providerId(), upstreamObject.owner().cluster()));
     }
     List<Named> named = new ArrayList<>();
@@ -100,8 +102,8 @@ public final class AzureInheritance implements Inheritance {
             : arm.ours(attempt, found);
     if (!owned && !arm.mayUse(attempt, found)) {
       throw Inheritance.refusal(
-          ("%s lacks the upstream provider's ownership tag for cluster %s, and the provider cannot"
-                  + " use a resource of this type that the cluster does not own")
+          ("%s cannot be migrated: the provider supports a resource of this type only if the"
+                  + " cluster owns it, and this resource lacks the upstream provider's ownership tag for cluster %s")
               .formatted(id, upstreamObject.owner().cluster()));
     }
     Map<String, String> attributes = new HashMap<>(arm.attributes(found));

@@ -79,7 +79,8 @@ final class CloudConfigDriver implements PartDriver {
               throw AzureFailures.exception(
                   Category.INVALID,
                   "",
-                  "Secret %s belongs to cluster %s: give the machines of %s their own template"
+                  ("Secret %s already belongs to cluster %s, and two clusters cannot share the machine"
+                          + " template that the Secret is named after: give the machines of cluster %s their own template")
                       .formatted(id(attempt), other, cluster));
             });
   }
@@ -238,10 +239,10 @@ final class CloudConfigDriver implements PartDriver {
               if (allowed == null || allowed.list == null || !allowed.list.contains(namespace)) {
                 throw OperationFailure.throttled(
                         CloudConfig.PASSWORD_NOT_LENT,
-                        ("Secret %s needs the password of AzureClusterIdentity %s, which only the"
-                                + " namespaces in its spec.allowedNamespaces.list may read: have"
-                                + " %s added to that list, give the machines a managed identity,"
-                                + " or supply that Secret yourself")
+                        ("Secret %s must contain the password of AzureClusterIdentity %s, but the provider copies"
+                                + " that password only to namespaces in the identity's spec.allowedNamespaces.list: have"
+                                + " the namespace %s added to that list, give the machines a managed identity, or create"
+                                + " that Secret yourself")
                             .formatted(id(attempt), attempt.account().identity(), namespace),
                         Duration.ofSeconds(30))
                     .untilChangeOf(CredentialChanges.identity(name[1]));

@@ -179,7 +179,11 @@ class DocumentDriver extends ArmDriver {
                 .toList());
     return own
         ? left.withRemaining(
-            List.of(new CloudResource(kind(), group, "it contains resources of others")))
+            List.of(
+                new CloudResource(
+                    kind(),
+                    group,
+                    "the resource group contains resources that do not belong to this cluster")))
         : left;
   }
 
@@ -200,8 +204,8 @@ class DocumentDriver extends ArmDriver {
     } else if (!absences.believed(neighbors)) {
       throw OperationFailure.throttled(
           "LookingAgain",
-          ("Azure lists no other cluster in resource group %s; the provider will check again before"
-                  + " deleting the group")
+          ("Azure lists no other cluster in resource group %s; because Azure's lists can be stale,"
+                  + " the provider will check again before deleting the group")
               .formatted(group),
           Absences.BELIEVED_AFTER);
     }
@@ -274,7 +278,7 @@ class DocumentDriver extends ArmDriver {
           part.id(), attributes, "The last update of %s failed".formatted(part.id()));
     }
     return compare && !Documents.covers(found, wanted(part))
-        ? Sighting.drift(part.id(), attributes, part.id() + " differs from what is declared")
+        ? Sighting.drift(part.id(), attributes, part.id() + " differs from the spec")
         : Sighting.of(part.id(), Presence.READY, attributes);
   }
 

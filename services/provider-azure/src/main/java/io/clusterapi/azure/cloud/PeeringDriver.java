@@ -57,7 +57,8 @@ final class PeeringDriver extends DocumentDriver {
         ? Sighting.broken(
             part.id(),
             "Disconnected",
-            "The remote side of peering %s was deleted".formatted(part.id()))
+            "Peering %s is disconnected, because the matching peering in the remote virtual network was deleted"
+                .formatted(part.id()))
         : super.judged(part, found, attributes, compare);
   }
 }

@@ -62,7 +62,8 @@ final class RoleAssignmentDriver implements PartDriver {
               throw AzureFailures.exception(
                   Category.ALREADY_EXISTS,
                   "",
-                  "%s exists for another identity or role: delete it, or leave out spec.systemAssignedIdentityRole.name"
+                  ("The role assignment %s already exists for another identity or role: delete it in Azure,"
+                          + " or leave out spec.systemAssignedIdentityRole.name")
                       .formatted(wanted.id()));
             });
   }

@@ -96,9 +96,9 @@ public final class SecretLogin {
                     && allows(identity.allowedNamespaces, secret.namespace()))) {
       throw unusable(
           secret,
-          ("has neither %s nor %s. To use the provider's own identity, apply in that namespace an"
-                  + " AzureClusterIdentity of type %s with the same name, clientID and tenantID,"
-                  + " and with %s in spec.allowedNamespaces.list")
+          ("contains neither %s nor %s. To use the provider's own identity, create an"
+                  + " AzureClusterIdentity of type %s in the Secret's namespace, with the same name,"
+                  + " clientID and tenantID as the Secret, and with %s in spec.allowedNamespaces.list")
               .formatted(PASSWORD, CERTIFICATE, spec.type, secret.namespace()));
     }
   }
@@ -113,7 +113,11 @@ public final class SecretLogin {
         .text(key)
         .filter(ID.asMatchPredicate())
         .orElseThrow(
-            () -> unusable(secret, "has no valid ID under the key %s: correct it".formatted(key)));
+            () ->
+                unusable(
+                    secret,
+                    "has no valid ID under the key %s: correct that value in the Secret"
+                        .formatted(key)));
   }
 
   private static OperationFailure unusable(CredentialSecret secret, String why) {

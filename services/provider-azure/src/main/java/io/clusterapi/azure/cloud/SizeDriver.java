@@ -85,7 +85,7 @@ final class SizeDriver extends LookedUpDriver {
     if (!wanted.zone().isEmpty() && !offer.zones().contains(wanted.zone())) {
       String remedy =
           offer.zones().isEmpty()
-              ? "leave the failure domain out"
+              ? "remove the failure domain"
               : "choose one of the zones " + String.join(", ", offer.zones());
       throw AzureFailures.exception(
           Category.NO_CAPACITY,
@@ -147,7 +147,7 @@ final class SizeDriver extends LookedUpDriver {
       throw AzureFailures.exception(
           Category.NO_CAPACITY,
           "NotAvailableForSubscription",
-          "%s: the subscription may not use this VM size in %s: %s%s"
+          "%s: the subscription is not allowed to use this VM size in %s: %s%s"
               .formatted(
                   wanted.describe(),
                   where,

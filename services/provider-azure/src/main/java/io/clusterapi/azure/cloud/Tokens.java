@@ -279,7 +279,9 @@ public final class Tokens {
                 () ->
                     CloudException.of(
                         Category.UNAUTHORIZED,
-                        Diagnosis.of("WorkloadIdentity needs the file with the federated token")
+                        Diagnosis.of(
+                                "An identity of type WorkloadIdentity needs a federated token file, but none is"
+                                    + " configured for the provider")
                             .fix(
                                 "set AZURE_FEDERATED_TOKEN_FILE or capi.azure.federated-token-file")));
     try {

@@ -66,7 +66,10 @@ public final class AzureMachineController
     int level = AzureFeatures.WINDOWS.level();
     if (WindowsHosts.isWindows(object.getSpec()) && snapshot.featureLevel() < level) {
       return Optional.of(
-          Diagnosis.at("spec.osDisk.osType", "Windows needs feature level %d".formatted(level))
+          Diagnosis.at(
+                  "spec.osDisk.osType",
+                  "Windows machines are not available until the management plane is upgraded to feature level %d"
+                      .formatted(level))
               .fix("finish the upgrade of the management plane"));
     }
     return Identities.refusal(cluster, snapshot).map(Refusal::diagnosis);

@@ -66,7 +66,7 @@ public final class Identities {
             Diagnosis.of(
                     "AzureClusterIdentity %s does not allow the namespace %s"
                         .formatted(reference.name, snapshot.namespace()))
-                .fix("add it to spec.allowedNamespaces.list")
+                .fix("add the namespace to the identity's spec.allowedNamespaces.list")
                 .about("spec.identityRef"));
   }
 
@@ -86,7 +86,7 @@ public final class Identities {
       return Optional.of(
           Diagnosis.at(
                   "spec.identityRef.namespace",
-                  "%s needs feature level %d"
+                  "%s is not available until the management plane is upgraded to feature level %d"
                       .formatted(
                           AzureFeatures.LENT_IDENTITIES, AzureFeatures.LENT_IDENTITIES.level()))
               .fix("finish the upgrade of the management plane"));
@@ -106,9 +106,9 @@ public final class Identities {
                     "AzureClusterIdentity %s is missing or does not allow the namespace %s"
                         .formatted(path(cluster), snapshot.namespace()))
                 .fix(
-                    ("correct spec.identityRef, or have the namespace added to its"
-                            + " spec.allowedNamespaces.list. An empty spec.allowedNamespaces also needs the"
-                            + " annotation %s=true")
+                    ("correct spec.identityRef, or have the namespace added to the identity's"
+                            + " spec.allowedNamespaces.list. An identity with an empty spec.allowedNamespaces also"
+                            + " needs the annotation %s=true")
                         .formatted(AzureClusterIdentity.ALL_NAMESPACES))
                 .about("spec.identityRef"));
   }

@@ -58,8 +58,9 @@ final class Unsupported {
       return Optional.of(
           Diagnosis.at(
                   "spec.networkSpec",
-                  "expected subnets and an API server load balancer, found none")
-              .fix("apply the object again to fill in the defaults"));
+                  "must contain subnets and an API server load balancer, but at least one of the two is missing")
+              .fix(
+                  "apply the AzureCluster again, so that the missing fields get their default values"));
     }
     return network.subnets.stream()
         .filter(

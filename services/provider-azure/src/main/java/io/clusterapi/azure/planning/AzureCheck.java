@@ -137,10 +137,10 @@ public final class AzureCheck implements CheckRules {
               missing ->
                   missing.isEmpty()
                       ? question.passed(
-                          "The network %s will be created, or already has the declared subnets"
+                          "The network %s either does not exist yet and will be created, or already has the declared subnets"
                               .formatted(place.networkName()))
                       : question.failed(
-                          "The network %s exists, but lacks the subnets %s"
+                          "The network %s exists, but does not have the subnets %s"
                               .formatted(place.networkName(), String.join(", ", missing)))));
     }
     for (Sketch sketch : machines) {

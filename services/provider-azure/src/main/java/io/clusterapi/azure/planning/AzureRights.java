@@ -114,7 +114,7 @@ public final class AzureRights {
                                         covers(one.path("dataActions"), action)
                                             && one.path("notDataActions").isEmpty()))
                 ? question.passed(
-                    "The roles let the identity administer the cluster's Kubernetes API")
+                    "The identity's Azure roles allow it to administer the cluster's Kubernetes API")
                 : question.failed(
                     "Local accounts are disabled, so the cluster's Azure identity needs the data action %s. None of its roles allows that"
                         .formatted(Complaints.list(actions))));
@@ -139,11 +139,11 @@ public final class AzureRights {
               actions.stream().filter(action -> !allows(permissions, action)).toList();
           if (lacking.isEmpty()) {
             return question.passed(
-                "The roles allow the %d needed actions in the resource group %s"
+                "The identity's Azure roles allow the %d required actions in the resource group %s"
                     .formatted(actions.size(), group));
           }
           String found =
-              "In the resource group %s, no role allows %s"
+              "In the resource group %s, none of the identity's roles allows %s"
                   .formatted(group, Complaints.list(lacking));
           return lacking.stream().anyMatch(certain::contains)
               ? question.failed(found)

@@ -147,7 +147,7 @@ public final class PoolParts {
       return Optional.of(
           Diagnosis.at(
               "spec.location",
-              "expected %s, the region of the AzureCluster, found %s"
+              "must be %s, the region of the AzureCluster, but is %s"
                   .formatted(place.location(), spec.location)));
     }
     for (NetworkInterface wanted : interfaces()) {
@@ -157,7 +157,7 @@ public final class PoolParts {
             Diagnosis.at(
                     "spec.template.networkInterfaces",
                     "the AzureCluster has no subnet \"%s\"".formatted(subnet))
-                .fix("add it there"));
+                .fix("add the subnet to the AzureCluster"));
       }
     }
     return ScaleSet.State.of(known)
@@ -166,10 +166,10 @@ public final class PoolParts {
         .map(
             zones ->
                 Diagnosis.of(
-                        ("spec.failureDomains of the MachinePool: the scale set's zones %s cannot be"
-                                + " changed, found %s")
+                        ("spec.failureDomains of the MachinePool: the scale set was created in the zones %s,"
+                                + " which cannot be changed to %s")
                             .formatted(zones, zones()))
-                    .fix("set them back, or create another pool"));
+                    .fix("restore the previous zones, or create another pool"));
   }
 
   private List<String> zones() {

@@ -299,9 +299,9 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
     pool.untilRunning(1);
     publishOwner(
         "work", meta -> meta.setAnnotations(Map.of(Groups.RESTARTED_AT_ANNOTATION, "now")));
-    pool.untilSaid("AKS cannot restart MachinePool work");
+    pool.untilSaid("AKS does not support a rolling restart of MachinePool work");
     pool.change(request -> request.setFailureDomains(List.of("1")));
-    pool.untilSaid("AKS cannot change the pool's zones [2]");
+    pool.untilSaid("AKS cannot move an agent pool out of its original zones [2]");
   }
 
   @Test

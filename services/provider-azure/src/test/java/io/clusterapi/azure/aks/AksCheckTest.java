@@ -148,7 +148,7 @@ class AksCheckTest extends CheckContract<AgentPoolFixture> {
                 "disableLocalAccounts: true, aadProfile: {managed: true, adminGroupObjectIDs: [admins]}",
                 "")),
         Subjects.RIGHTS,
-        "is in a group");
+        "is a member of a group");
   }
 
   @Test

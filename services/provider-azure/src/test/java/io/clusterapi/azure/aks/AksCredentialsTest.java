@@ -138,7 +138,7 @@ class AksCredentialsTest extends OnAks {
     declare(run, both.formatted("demo-theirs"));
     untilSaid(run, "Secret demo-theirs exists");
     declare(run, both.formatted("next-kubeconfig"));
-    untilSaid(run, "adminCredentials", "begin the name with demo-");
+    untilSaid(run, "adminCredentials", "choose a name that begins with \"demo-\"");
     assertThat(value(run, "demo-both", "admin")).isEmpty();
     run.delete();
     assertThat(value(run, "demo-theirs", "admin")).isEqualTo("theirs");

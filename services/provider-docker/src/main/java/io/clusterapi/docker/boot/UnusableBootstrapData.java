@@ -6,7 +6,10 @@ public final class UnusableBootstrapData extends RuntimeException {
 
   UnusableBootstrapData(String problem) {
     super(
-        "The node image has no cloud-init, and the bootstrap data %s: remove that from the KubeadmControlPlane or KubeadmConfigTemplate, or use an image with cloud-init (./capi node-image). Then replace the Machine"
+        ("The node image has no cloud-init, and the provider cannot run the bootstrap data"
+                + " itself, because the data %s: correct this in the KubeadmControlPlane or"
+                + " KubeadmConfigTemplate, or use an image with cloud-init (./capi node-image)."
+                + " Then replace the Machine")
             .formatted(problem));
   }
 }

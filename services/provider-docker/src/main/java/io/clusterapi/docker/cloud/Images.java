@@ -36,8 +36,9 @@ final class Images {
     if (container.version().isEmpty() && settings.nodeImage().contains(VERSION)) {
       throw CloudException.of(
           Category.INVALID,
-          Diagnosis.of("The Machine has no spec.version, which selects the image")
-              .fix("replace it with a Machine with a version, or set")
+          Diagnosis.of(
+                  "The Machine has no spec.version, so the provider cannot choose a node image")
+              .fix("replace the Machine with one that has a version, or set")
               .naming("spec.backend.docker.customImage", true, ""));
     }
     // A tag cannot contain the plus sign of a version's build.
@@ -71,7 +72,7 @@ final class Images {
     if (!settings.pull()) {
       return OperationFailure.throttled(
           "ImageMissing",
-          "The container engine has no image %s, and capi.docker.pull is false: load or build it"
+          "The container engine has no image %s, and capi.docker.pull is false: load or build the image"
               .formatted(image),
           MISSING);
     }

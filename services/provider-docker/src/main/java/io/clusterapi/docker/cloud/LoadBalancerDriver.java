@@ -135,7 +135,8 @@ final class LoadBalancerDriver extends ContainerDriver {
             failure ->
                 OperationFailure.transientProblem(
                     "PublishedPortTaken",
-                    "Port %d of the engine's host is not free: free it, or remove container %s to get another port. %s"
+                    ("Port %d is already in use on the container engine's host: free the port, or remove"
+                            + " container %s so that it is recreated with another port. %s")
                         .formatted(port.orElseThrow(), wanted.name(), failure.getMessage()),
                     null));
   }
@@ -150,7 +151,8 @@ final class LoadBalancerDriver extends ContainerDriver {
             found -> {
               if (!found.equals(Optional.of(config.text()))) {
                 throw EngineFailures.of(
-                    Category.NOT_YET, "The load balancer does not show its new configuration yet");
+                    Category.NOT_YET,
+                    "The load balancer has not applied its new configuration yet");
               }
             });
   }

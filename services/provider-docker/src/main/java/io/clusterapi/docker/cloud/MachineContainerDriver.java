@@ -186,9 +186,9 @@ final class MachineContainerDriver extends ContainerDriver {
   /** An engine starts neither a paused nor a dead container. */
   private static String remedy(String state) {
     return switch (state) {
-      case "paused" -> "unpause it, or delete the Machine";
+      case "paused" -> "unpause the container, or delete the Machine";
       case "dead" -> "delete the Machine";
-      default -> "start it again, or delete the Machine";
+      default -> "start the container again, or delete the Machine";
     };
   }
 }

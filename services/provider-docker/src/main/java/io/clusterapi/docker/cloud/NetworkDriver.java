@@ -94,7 +94,7 @@ final class NetworkDriver implements PartDriver {
             () ->
                 EngineFailures.of(
                     Category.QUOTA,
-                    ("The engine's networks use every /24 of %s: remove one, or set"
+                    ("The container engine's networks use every /24 of %s: remove a network, or set"
                             + " capi.docker.addresses to another range")
                         .formatted(addresses)));
   }

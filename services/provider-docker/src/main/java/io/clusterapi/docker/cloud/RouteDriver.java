@@ -48,7 +48,7 @@ final class RouteDriver extends LookedUpDriver {
     Optional<String> obstacle = EngineInfo.findObstacle(info);
     if (obstacle.isPresent()) {
       throw OperationFailure.throttled(
-          "EngineNotSupported", "Nodes cannot run: the engine " + obstacle.get(), AGAIN);
+          "EngineNotSupported", "Nodes cannot run: the container engine " + obstacle.get(), AGAIN);
     }
   }
 
@@ -73,7 +73,9 @@ final class RouteDriver extends LookedUpDriver {
     Uni<Optional<String>> direct =
         hidden
             ? Uni.createFrom()
-                .item(Optional.of("the engine's network is not reachable from outside"))
+                .item(
+                    Optional.of(
+                        "the container engine's network is not reachable from outside the engine"))
             : connections.tryOut(address, route.port());
     return direct.flatMap(
         failure -> {
@@ -96,9 +98,9 @@ final class RouteDriver extends LookedUpDriver {
               }
               throw OperationFailure.throttled(
                   "LoadBalancerUnreachable",
-                  ("The load balancer runs, but the provider cannot connect to %s or to its"
-                          + " published port %s:%d (%s): open that port in the firewall, or"
-                          + " forward it as you do the engine's socket")
+                  ("The load balancer is running, but the provider cannot connect to %s or to its published"
+                          + " port %s:%d (%s): open that port in the firewall."
+                          + " If you reach the container engine through a tunnel, forward that port too")
                       .formatted(tried, published.host(), published.port(), failure.get()),
                   AGAIN);
             });

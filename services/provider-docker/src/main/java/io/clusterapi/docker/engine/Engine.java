@@ -86,7 +86,9 @@ public final class Engine implements AutoCloseable {
     try {
       return address().resolveMachine();
     } catch (UnknownHostException e) {
-      throw EngineFailures.of(Category.NOT_YET, "The engine's host is unknown: " + e.getMessage());
+      throw EngineFailures.of(
+          Category.NOT_YET,
+          "The container engine's host name cannot be resolved: " + e.getMessage());
     }
   }
 

@@ -82,8 +82,8 @@ public final class EngineFailures {
           Diagnosis.of(
                   "No container engine answers at %s (%s)".formatted(host, PlainWords.of(failure)))
               .fix(
-                  "start Docker or Podman's API service, allow this user to use it, or set"
-                      + " capi.docker.host"));
+                  "start Docker or the Podman API service and give the provider's user access to it, or"
+                      + " set capi.docker.host to another engine"));
     }
     return new CloudException(
         new CloudFailure(

@@ -79,7 +79,9 @@ public final class DevPoolController extends InfraPoolController<DevMachinePool,
                 Diagnosis.at(
                         "spec.backend.docker.extraMounts",
                         "the host path %s is not allowed".formatted(path))
-                    .fix("remove it, or ask the operator to add it to capi.docker.allowed-mounts"));
+                    .fix(
+                        "remove the mount, or ask the administrator to add the path to the provider's setting"
+                            + " capi.docker.allowed-mounts"));
   }
 
   @Override

@@ -28,7 +28,8 @@ public final class DockerCheck implements CheckRules {
   @Override
   public Probe<?> credentials(Site cluster) {
     return Probe.answered(
-        cluster.question(Subjects.ENGINE, "", "Start the engine, or set capi.docker.host"),
+        cluster.question(
+            Subjects.ENGINE, "", "Start the container engine, or set capi.docker.host"),
         cluster.account(),
         new Info(),
         "The container engine answers");
@@ -64,7 +65,7 @@ public final class DockerCheck implements CheckRules {
 
   private static Probe<?> image(Site site, String field, Query<ImageState> query) {
     Question question =
-        site.question(Subjects.IMAGE, field, "Load or build the image, or name another");
+        site.question(Subjects.IMAGE, field, "Load or build the image, or specify another");
     return Probe.of(
         question,
         site.account(),
@@ -75,8 +76,10 @@ public final class DockerCheck implements CheckRules {
           }
           return image.mayPull()
               ? question.unknown(
-                  "The engine would have to pull " + image.name(),
-                  "Pull it, and run the check again")
+                  "The container engine does not have the image "
+                      + image.name()
+                      + " yet, and would have to pull it",
+                  "Pull the image, and run the check again")
               : question.failed(
                   "The engine has no image %s, and capi.docker.pull is false"
                       .formatted(image.name()));

@@ -16,7 +16,11 @@ final class CurrentUser {
   }
 
   Uni<MaasCheck.User> read(Account account) {
-    return maas.get(account, "Reading the user of the API key", "users/", Form.of("op", "whoami"))
+    return maas.get(
+            account,
+            "Looking up the MAAS user that owns the API key",
+            "users/",
+            Form.of("op", "whoami"))
         .map(
             user ->
                 new MaasCheck.User(

@@ -83,8 +83,8 @@ final class DnsNameDriver extends DescribedDriver {
                 throw MaasFailures.exception(
                     Category.ALREADY_EXISTS,
                     "",
-                    ("The DNS name %s exists in MAAS and does not belong to %s %s/%s: delete it"
-                            + " there, or set spec.controlPlaneEndpoint of a new cluster")
+                    ("The DNS name %s already exists in MAAS and does not belong to %s %s/%s: delete the name"
+                            + " in MAAS, or create the cluster again and set spec.controlPlaneEndpoint to another name")
                         .formatted(
                             fqdn,
                             attempt.owner().kind(),
@@ -169,8 +169,8 @@ final class DnsNameDriver extends DescribedDriver {
                 throw MaasFailures.exception(
                     Category.NOT_FOUND,
                     "",
-                    ("The DNS name %s no longer has the TXT record %s: add it again in MAAS, or"
-                            + " delete the name")
+                    ("The DNS name %s no longer has its ownership TXT record %s: add the record again in"
+                            + " MAAS, or delete the DNS name")
                         .formatted(found.path("fqdn").asText(), MARK + attempt.owner().mark()));
               }
             });

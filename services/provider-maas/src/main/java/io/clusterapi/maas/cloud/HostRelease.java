@@ -90,7 +90,9 @@ final class HostRelease {
               // An answer from before the allocation looks the same. Believing it would leak the
               // machine, so MAAS must repeat it for a while.
               if (!absences.believed(attempt.owner().mark())) {
-                throw lookingAgain("MAAS shows machine %s as already released".formatted(id));
+                throw lookingAgain(
+                    "MAAS shows machine %s as already released, but that response may be stale"
+                        .formatted(id));
               }
               return Uni.createFrom().item(PartOutcome.gone());
             });

@@ -63,7 +63,8 @@ final class HostSightings {
     return host.findPowerOnObstacle()
         .map(
             why ->
-                "Machine %s is powered off, and %s: delete the Machine to have it replaced"
+                ("Machine %s is powered off, and the provider will not power it on, since %s: delete the"
+                        + " Machine to have it replaced")
                     .formatted(host.id(), why))
         .map(message -> failed(host, attributes, message))
         .orElseGet(() -> Sighting.drift(host.id(), attributes, "The machine is powered off"));
@@ -84,13 +85,14 @@ final class HostSightings {
 
   private static String advise(HostView host) {
     if (host.inRescueMode()) {
-      return "exit rescue mode in MAAS when the work on it is finished";
+      return "exit rescue mode in MAAS when the work on the machine is finished";
     }
     return switch (host.state()) {
       case "Failed disk erasing", "Releasing failed" ->
-          "look at its log in MAAS, and fix the cause or mark it broken. The provider repeats the release while the Machine is being deleted";
+          "look at the machine's log in MAAS, and fix the cause or mark the machine broken."
+              + " While the Machine is being deleted, the provider keeps trying to release it";
       case "Testing" -> "wait for the hardware tests, or abort them in MAAS";
-      default -> "look at its log in MAAS, and delete the Machine to have it replaced";
+      default -> "look at the machine's log in MAAS, and delete the Machine to have it replaced";
     };
   }
 

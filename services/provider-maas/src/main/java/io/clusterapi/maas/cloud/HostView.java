@@ -71,11 +71,12 @@ record HostView(JsonNode json) {
   Optional<String> findPowerOnObstacle() {
     // MAAS' power_on replaces the user data, and the old bootstrap token has expired anyway.
     if (json.path("ephemeral_deploy").asBoolean()) {
-      return Optional.of("it has lost its operating system because of spec.deployInMemory");
+      return Optional.of(
+          "the machine's operating system ran only in memory (spec.deployInMemory) and is lost");
     }
     // Its disk still configures those addresses, which another machine may have by now.
     return json.path("distro_series").asText("").isEmpty() && addresses().isEmpty()
-        ? Optional.of("MAAS freed its addresses when it was marked broken")
+        ? Optional.of("MAAS released the machine's IP addresses when the machine was marked broken")
         : Optional.empty();
   }
 

@@ -35,10 +35,11 @@ record Image(String system, String series) {
       return namesake.map(
           other ->
               Diagnosis.of(
-                      ("The provider requests an image by its series alone, so MAAS may deploy %s in"
-                              + " place of %s")
+                      ("The provider can request an image only by its series (the part of its name after the"
+                              + " slash), so MAAS may deploy %s in place of %s")
                           .formatted(other, this))
-                  .fix("remove one of them, or upload the image under a unique name"));
+                  .fix(
+                      "remove one of the two images from MAAS, or upload the image under a unique name"));
     }
     return namesake
         .or(() -> all.stream().filter(this::isCompletedTo).max(Comparator.comparing(Image::series)))
@@ -47,7 +48,7 @@ record Image(String system, String series) {
                 Diagnosis.of(
                         "MAAS has no image %s and would deploy %s in its place"
                             .formatted(this, other))
-                    .fixInTemplate("upload it, or name another"));
+                    .fixInTemplate("upload the missing image, or specify another image"));
   }
 
   /** The length of the prefix that the name shares with a different one. */

@@ -65,7 +65,7 @@ final class ImageCatalog {
                   .mixUp()
                   .map(Diagnosis::message)
                   .orElse(
-                      "MAAS has no image %s: upload it, or name another in a new template"
+                      "MAAS has no image %s: upload it, or specify another image in a new template"
                           .formatted(image)),
           RETRY);
     }

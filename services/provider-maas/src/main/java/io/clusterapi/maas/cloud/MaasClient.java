@@ -152,8 +152,8 @@ public final class MaasClient implements AutoCloseable {
                     .formatted(
                         key,
                         key.endsWith("endpoint")
-                            ? "its address, such as http://maas.example.org:5240/MAAS"
-                            : "a MAAS API key, consumer:token:secret")));
+                            ? "the URL of MAAS, such as http://maas.example.org:5240/MAAS"
+                            : "a MAAS API key in the form consumer:token:secret")));
   }
 
   private static JsonNode read(String action, WholeAnswer answer) {

@@ -43,7 +43,8 @@ final class MaasFailures {
             Diagnosis.of(
                     "%s got no answer from MAAS%s"
                         .formatted(action, PlainWords.inBrackets(failure)))
-                .meanwhile("the provider checks the result before it tries again"),
+                .meanwhile(
+                    "the provider checks whether the call took effect before it tries again"),
             Optional.empty()),
         failure);
   }
@@ -109,7 +110,8 @@ final class MaasFailures {
   private static Diagnosis explain(int status, String body) {
     if (NO_MACHINE.matcher(body).find()) {
       // The rest repeats the whole request.
-      return Diagnosis.of("No available machine matches").fix("release or commission one in MAAS");
+      return Diagnosis.of("No available machine matches the constraints")
+          .fix("release or commission a matching machine in MAAS");
     }
     if (NO_ADDRESS.matcher(body).find()) {
       return Diagnosis.of(said(body) + " Free some addresses in MAAS, or enlarge the subnet");
@@ -123,14 +125,17 @@ final class MaasFailures {
           "MAAS denied the request. The machine may be locked, or belong to another user");
     }
     return findUnknownName(body)
-        .map(unknown -> Diagnosis.of(unknown).fix("Correct the name, or create it in MAAS"))
+        .map(
+            unknown ->
+                Diagnosis.of(unknown)
+                    .fix("Correct the name, or create the missing resource in MAAS"))
         .orElseGet(() -> Diagnosis.of(said(body)));
   }
 
   private static String said(String body) {
     String text = body.strip();
     if (text.startsWith("<")) {
-      return "an HTML page: is this the address of MAAS itself?";
+      return "the response is an HTML page: check that capi.maas.endpoint is the address of MAAS itself";
     }
     return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "...";
   }

@@ -44,7 +44,9 @@ public final class MaasInheritance implements Inheritance {
             : null;
     if (host == null || !await(isClaimable(upstreamObject.account(), host))) {
       throw Inheritance.refusal(
-          "spec.providerID is %s, but MAAS shows %s. Give the target the API key of upstream's user, or delete the Machine"
+          ("spec.providerID is %s, but MAAS shows %s."
+                  + " Give the target management plane the API key of the MAAS user that the upstream"
+                  + " provider uses, or delete the Machine")
               .formatted(
                   upstreamObject.providerId(),
                   host == null
@@ -73,7 +75,8 @@ public final class MaasInheritance implements Inheritance {
             .path(0);
     if (found.isMissingNode()) {
       throw Inheritance.refusal(
-          "status.network.dnsName is %s, but MAAS has no such name. Let upstream repair the cluster"
+          ("status.network.dnsName is %s, but MAAS has no such DNS name."
+                  + " Wait until upstream Cluster API has recreated the DNS name before you migrate the cluster")
               .formatted(fqdn));
     }
     return List.of(

@@ -114,7 +114,7 @@ public final class MaasClusterController extends InfraClusterController<MaasClus
       conditions.isUnknown(
           MaasConditions.API_SERVER,
           "APIServerNotReady",
-          "Waiting for the first control plane machine to answer");
+          "Waiting for the API server on the first control plane machine to respond");
     }
     status.conditions = conditions.summarize(MaasConditions.OF_CLUSTERS).list();
   }

@@ -118,8 +118,9 @@ public final class MaasMachineController
         .filter(zone -> !zone.isEmpty() && !wanted.isEmpty() && !zone.equals(wanted))
         .map(
             zone ->
-                ("spec.failureDomain is %s, but Machine %s specifies %s, which overrides it. Omit"
-                        + " the field in a new template, or assign the Machines to that zone")
+                ("spec.failureDomain is %s, but Machine %s specifies the zone %s, which takes precedence."
+                        + " Omit spec.failureDomain in a new template, or give the Machines the same failure"
+                        + " domain as the template")
                     .formatted(zone, request.machine(), wanted));
   }
 

@@ -74,7 +74,7 @@ public final class MaasCheck implements CheckRules {
             Subjects.CREDENTIALS, "", "Correct capi.maas.endpoint and capi.maas.api-key"),
         cluster.account(),
         new FindUser(),
-        "MAAS accepts the key");
+        "MAAS accepts the API key");
   }
 
   @Override
@@ -98,7 +98,7 @@ public final class MaasCheck implements CheckRules {
       Site site = sketch.site();
       String image = host(sketch).image();
       Question ofImage =
-          site.question(Subjects.IMAGE, "spec.image", "Upload the image, or name another");
+          site.question(Subjects.IMAGE, "spec.image", "Upload the image, or specify another");
       probes.add(
           Probe.of(
               ofImage,
@@ -107,7 +107,9 @@ public final class MaasCheck implements CheckRules {
               found -> judgeImage(ofImage, site, image, found)));
       Question question =
           site.question(
-              Subjects.MACHINES, "spec", "Ask for fewer or smaller machines, or commission more");
+              Subjects.MACHINES,
+              "spec",
+              "Request fewer or smaller machines, or commission more in MAAS");
       probes.add(
           Probe.of(question, site.account(), stock, all -> judge(question, sketch, machines, all)));
     }
@@ -126,7 +128,7 @@ public final class MaasCheck implements CheckRules {
         new FindUser(),
         user ->
             user.administrator()
-                ? question.passed("The MAAS user may write DNS records")
+                ? question.passed("The MAAS user is allowed to write DNS records")
                 : question.failed(
                     "The MAAS user %s is not an administrator, so it cannot write DNS records"
                         .formatted(user.name())));
@@ -180,12 +182,12 @@ public final class MaasCheck implements CheckRules {
           .failed(
               question.subject(),
               found + ". " + unknownName.get(),
-              "Correct the name, or create it in MAAS");
+              "Correct the name, or create the missing resource in MAAS");
     }
     return stock.vmHosts().valueStream().anyMatch(vmHost -> isInZone(vmHost, host))
         ? question.unknown(
-            found + ". MAAS may compose the others on a VM host",
-            "Check that the VM hosts have room for them")
+            found + ". MAAS may be able to compose the missing machines on a VM host",
+            "Check that the VM hosts have enough capacity for the missing machines")
         : question.failed(found);
   }
 

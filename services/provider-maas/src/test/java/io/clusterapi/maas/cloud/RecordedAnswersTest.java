@@ -48,7 +48,7 @@ class RecordedAnswersTest {
           "unknown API key", Category.CREDENTIALS_REFUSED,
           "correct the clocks|reserved for admin users|may be locked", Category.UNAUTHORIZED,
           "matches the given query|Unknown API endpoint", Category.NOT_FOUND,
-          "(nope'?|'latetag')\\. Correct the name|commission one|enlarge the subnet",
+          "(nope'?|'latetag')\\. Correct the name|commission a matching machine|enlarge the subnet",
               Category.NO_CAPACITY,
           "Cannot set|Can't|not a valid distro_series", Category.NOT_YET,
           "Failed to render preseed", Category.INVALID,
@@ -123,7 +123,7 @@ class RecordedAnswersTest {
     "162, 7bnhp6, READY, powered off",
     "218, bhsk4q, BROKEN, exit rescue mode",
     "234, bhsk4q, READY, 10.31.0.230",
-    "274, ggep8m, BROKEN, repeats the release",
+    "274, ggep8m, BROKEN, keeps trying to release",
     "329, a6ywmp, GONE, not by this provider"
   })
   void aRecordedMachineIsUnderstood(int number, String id, Presence presence, String words) {
@@ -204,7 +204,7 @@ class RecordedAnswersTest {
     maas.serve(line(439), line(446));
     PartTry attempt = attempt("another-uid", PartRequest.Verb.DELETE, Map.of());
     assertThatThrownBy(() -> await(new DnsNameDriver(client).delete(attempt, "3")))
-        .hasMessageContaining("no longer has the TXT record");
+        .hasMessageContaining("no longer has its ownership TXT record");
     assertThat(maas.writes()).isEmpty();
   }
 

@@ -66,7 +66,8 @@ public final class DomainOwnership implements ClusterPlanner {
               domain,
               Note.of(
                   SharedReason.LastZoneGone,
-                  "VSphereDeploymentZone %s was the last zone that used this failure domain",
+                  "VSphereDeploymentZone %s was the last zone that used this failure domain, so the"
+                      + " failure domain is no longer needed",
                   before.get(before.size() - 1).getName())));
     }
     VSphereFailureDomain next = Mapper.copy(domain, VSphereFailureDomain.class);

@@ -71,7 +71,7 @@ final class Identities {
                   "VSphereClusterIdentity %s does not allow the namespace %s"
                       .formatted(reference.name, snapshot.namespace()))
               .fix(
-                  "ask its owner to change spec.allowedNamespaces.selector to match that namespace")
+                  "ask the identity's owner to change spec.allowedNamespaces.selector to match that namespace")
               .about("spec.identityRef"));
     }
     return Optional.empty();

@@ -43,7 +43,7 @@ public final class IdentityKeeping implements ClusterPlanner {
                   next,
                   Note.of(
                       SharedReason.IdentityChecked,
-                      "Cluster %s reports whether it could log in with this identity",
+                      "Recorded the result of an attempt to log in to vCenter with this identity for Cluster %s",
                       Reporter.name(snapshot))));
         }
       }

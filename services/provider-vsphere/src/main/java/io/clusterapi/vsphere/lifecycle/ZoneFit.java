@@ -48,7 +48,8 @@ record ZoneFit(VSphereMachineSpec spec, HostContext<VSphereCluster> context) {
       return Optional.of(HostPlacement.describe(context.request(), "on vCenter " + spec.server));
     }
     String place =
-        "outside it, on ESXi host " + machine.attributes().getOrDefault("hostName", host);
+        "outside that failure domain, on ESXi host "
+            + machine.attributes().getOrDefault("hostName", host);
     return DeploymentZones.find(context.clusterParts(), zone())
         .map(part -> latest(part, DeploymentZones.HOSTS, snapshot))
         .filter(hosts -> !hosts.isEmpty() && !List.of(hosts.split(",")).contains(host))

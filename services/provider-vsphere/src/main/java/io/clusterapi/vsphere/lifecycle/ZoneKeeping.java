@@ -51,7 +51,7 @@ public final class ZoneKeeping implements ClusterPlanner {
                   next,
                   Note.of(
                       SharedReason.ZoneChecked,
-                      "Cluster %s reports the result of validating the zone in vCenter",
+                      "Recorded the result of validating this VSphereDeploymentZone in vCenter for Cluster %s",
                       Reporter.name(snapshot))));
         }
       }
@@ -125,7 +125,8 @@ public final class ZoneKeeping implements ClusterPlanner {
           VSphereConditions.DOMAIN_VALIDATED,
           false,
           VSphereConditions.DELETING,
-          "The zone will be deleted once its last machine is gone; it still has machines of "
+          "This VSphereDeploymentZone will be deleted once no machine runs in it."
+              + " Clusters that still have machines in the zone: "
               + Marks.annotation(zone, USED_BY).orElse("no cluster"));
     } else if (finding.state() == ChosenZones.Finding.State.OPEN) {
       if (status.ready != null && status.ready) {

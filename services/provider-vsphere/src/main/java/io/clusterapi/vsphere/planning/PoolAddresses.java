@@ -49,16 +49,17 @@ public record PoolAddresses(Map<Integer, List<IPAddressSpec>> byDevice) {
       for (IPAddressSpec address : entry.getValue()) {
         if (Collections.frequency(device.ipAddrs, address.address + "/" + address.prefix) > 1) {
           return Optional.of(
-              ("spec.network.devices[%d] would get %s twice, once from %s %s: make sure that its IP"
-                      + " pools and ipAddrs do not overlap, and delete the Machine")
+              ("spec.network.devices[%d] would get the address %s twice, because %s %s allocated an"
+                      + " address that the device already has: make sure that the device's IP pools and ipAddrs"
+                      + " do not overlap, and then delete the Machine")
                   .formatted(
                       entry.getKey(), address.address, address.poolRef.kind, address.poolRef.name));
         }
         String chosen = gateway(device, address);
         if (address.gateway != null && !Ip.parse(address.gateway).equals(Ip.parse(chosen))) {
           return Optional.of(
-              ("spec.network.devices[%d] has the gateway %s, but %s %s has %s: make them match in a"
-                      + " new template")
+              ("spec.network.devices[%d] has the gateway %s, but %s %s has the gateway %s: give the"
+                      + " device the same gateway as its IP pool in a new template")
                   .formatted(
                       entry.getKey(),
                       chosen,

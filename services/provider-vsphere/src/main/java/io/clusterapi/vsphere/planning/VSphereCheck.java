@@ -197,15 +197,18 @@ public final class VSphereCheck implements CheckRules {
   private static Probe<?> domain(AddonAccount addon, Site site) {
     Question question =
         new Question(
-            Subjects.CREDENTIALS, addon.field(), "In the Secret, write the user as NAME@DOMAIN");
+            Subjects.CREDENTIALS,
+            addon.field(),
+            "In the Secret, write the user name as NAME@DOMAIN");
     return Probe.of(
         question,
         site.account(),
         new Login(),
         any ->
             addon.hasDomain()
-                ? question.passed("The CSI driver's user has a domain")
-                : question.failed("The CSI driver does not start with a user that has no domain"));
+                ? question.passed("The CSI driver's user name includes a domain")
+                : question.failed(
+                    "The CSI driver cannot start, because its user name does not include a domain"));
   }
 
   private static Probe<?> sharedRole(AddonAccount addon, Lacking query, Site site) {
@@ -213,13 +216,14 @@ public final class VSphereCheck implements CheckRules {
         new Question(
             Subjects.RIGHTS,
             addon.field(),
-            "Add the missing privileges to the user's existing role, because a second role on that"
-                + " object replaces the first. See: clusterctl generate policy -f FILE --addons");
+            "Add the missing privileges to the role that the user already has on this vCenter"
+                + " object; assigning a second role would replace the first."
+                + " For the privileges, see: clusterctl generate policy -f FILE --addons");
     String object = query.object().describe();
     Function<List<String>, Finding> judge =
         lacking ->
             lacking.isEmpty()
-                ? question.passed("The CSI driver has the privileges on " + object)
+                ? question.passed("The CSI driver has the required privileges on " + object)
                 : question.failed(
                     "On %s, the vCenter user that the provider and the CSI driver share lacks %s"
                         .formatted(object, Complaints.list(lacking)));
@@ -275,11 +279,11 @@ public final class VSphereCheck implements CheckRules {
         new Question(
             Subjects.RIGHTS,
             field,
-            "On that object, give the user the role printed by: clusterctl generate policy -f FILE");
+            "On this vCenter object, give the user the role printed by: clusterctl generate policy -f FILE");
     Function<List<String>, Finding> judge =
         lacking ->
             lacking.isEmpty()
-                ? question.passed("The user has the privileges on " + object.describe())
+                ? question.passed("The user has the required privileges on " + object.describe())
                 : question.failed(
                     "On %s, the user lacks %s"
                         .formatted(object.describe(), Complaints.list(lacking)));

@@ -165,7 +165,7 @@ class StackGrowthTest {
     }
     Answer answer = stack.http().getWithToken("/api", "x".repeat(1_100_000));
     assertThat(answer.code()).isEqualTo(431);
-    assertThat(answer.json().path("message").asText()).contains("credentials have 1100007 bytes");
+    assertThat(answer.json().path("message").asText()).contains("credentials are 1100007 bytes");
   }
 
   @Test

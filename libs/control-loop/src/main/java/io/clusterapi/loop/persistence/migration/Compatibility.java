@@ -62,7 +62,11 @@ final class Compatibility {
           List<String> older = query(connection, BuildMarks.SERVICES_WITHOUT_LEVELS);
           if (!older.isEmpty()) {
             throw new WrongSetting(
-                "Services of an older version still run (schemas %s), and they cannot read the events of this one. Stop all services before you start this version: scale the Deployments in capi-system to 0, wait until their Pods are gone, and apply the manifests again. clusterctl upgrade apply does that itself."
+                ("Services of an older version are still running (database schemas %s), and they cannot"
+                        + " read the events that this version publishes."
+                        + " Stop all services before you start this version: scale the Deployments in capi-system"
+                        + " to 0, wait until their Pods are gone, and apply the manifests again."
+                        + " clusterctl upgrade apply performs these steps for you.")
                     .formatted(String.join(", ", older)));
           }
         });
@@ -79,8 +83,8 @@ final class Compatibility {
           int stored = Integer.parseInt(query(connection, level.formatted(newest, newest)).get(0));
           if (stored > newest) {
             LOG.warnf(
-                "the feature level is %d, but this version supports only level %d: it keeps newer"
-                    + " kinds and fields, but does not act on them",
+                "the management plane's feature level is %d, but this version supports only level %d:"
+                    + " this service keeps the kinds and fields of the higher level, but does not act on them",
                 stored, newest);
           }
           storeSchemas(connection);

@@ -120,9 +120,8 @@ public class Resealing implements HealthIndicator {
     this.gauge =
         MultiGauge.builder("capi.stored.secrets")
             .description(
-                "Stored versions of Secrets, by encryption key and its line in"
-                    + " capi.secrets.key-file, counted at startup and after each change of that"
-                    + " file")
+                "Number of stored Secret versions for each encryption key, labeled with the key's line"
+                    + " number in capi.secrets.key-file. Counted at startup and after each change to that file")
             .register(metrics);
   }
 
@@ -139,16 +138,16 @@ public class Resealing implements HealthIndicator {
       return Optional.of(
           new Trouble(
               "secrets",
-              "No key in capi.secrets.key-file decrypts some stored Secrets, so their clusters are"
-                  + " blocked. Add the key that encrypted them as another line."));
+              "No key in capi.secrets.key-file decrypts some stored Secrets, so their clusters are blocked."
+                  + " Add the key that encrypted them to that file as another line."));
     }
     if (count != null && count.underRemovedKeys() > 0) {
       return Optional.of(
           new Trouble(
               "secrets",
-              "Stored Secrets need a key that capi.secrets.key-file no longer has. Only this"
-                  + " process still holds that key, and it is re-encrypting them. Do not"
-                  + " restart it."));
+              "Some stored Secrets are encrypted with a key that was removed from capi.secrets.key-file."
+                  + " Only this process still has that key, and it is re-encrypting the Secrets."
+                  + " Do not restart this process until the re-encryption has finished."));
     }
     return Optional.empty();
   }
@@ -238,15 +237,15 @@ public class Resealing implements HealthIndicator {
     if (count.locked > 0) {
       LOG.errorf(
           "no key in capi.secrets.key-file decrypts %d stored Secrets, such as %s; their clusters"
-              + " are blocked. Add the key that encrypted them as another line",
+              + " are blocked. Add the key that encrypted them to that file as another line",
           count.locked, count.firstLocked);
     }
     for (SecretKeySpec key : count.keys.removed()) {
       if (count.of(key) > 0) {
         LOG.warnf(
             "capi.secrets.key-file no longer has the key %s, which encrypted %d stored Secrets."
-                + " This process keeps that key; do not stop it before capi_stored_secrets is 0"
-                + " for the key",
+                + " This process still has that key in memory; do not stop the process until the metric"
+                + " capi_stored_secrets is 0 for the key",
             id(key), count.of(key));
       }
     }

@@ -74,15 +74,15 @@ public class SecretSeal {
 
     SecretKeyMissing(String secret) {
       super(
-          ("no key in capi.secrets.key-file decrypts Secret %s; the operator must add the key that"
-                  + " encrypted it as another line")
+          ("no key in capi.secrets.key-file decrypts Secret %s; an administrator must add the key"
+                  + " that encrypted it to that file as another line")
               .formatted(secret));
     }
 
     @Override
     public String plainWords() {
-      return "no key in capi.secrets.key-file decrypts a stored Secret; the operator must add the key"
-          + " that encrypted it as another line";
+      return "no key in capi.secrets.key-file decrypts a stored Secret; an administrator must add the"
+          + " key that encrypted it to that file as another line";
     }
   }
 
@@ -232,7 +232,7 @@ public class SecretSeal {
       byte[] bytes = Base64.getMimeDecoder().decode(line);
       if (bytes.length != 32) {
         throw new IllegalStateException(
-            "line %d holds %d bytes, expected 32 in base64"
+            "line %d decodes to %d bytes, but a key must be 32 bytes in base64"
                 .formatted(parsed.size() + 1, bytes.length));
       }
       parsed.add(new SecretKeySpec(bytes, "AES"));

@@ -52,7 +52,7 @@ record DeletionVerdict(Optional<Effect.Update> update, boolean deletes) {
               stored,
               retained,
               LoopReason.Retained,
-              "it is deleted with its owner, as soon as no cluster uses it"),
+              "this object's owner was deleted, so the object will be deleted as soon as no cluster uses it"),
           false);
     }
     if (isProtected(stored, origin, snapshot)) {
@@ -64,7 +64,7 @@ record DeletionVerdict(Optional<Effect.Update> update, boolean deletes) {
                   stored,
                   withoutOwners(stored),
                   LoopReason.Orphaned,
-                  "it outlives its owner, because a protected Cluster needs it"),
+                  "this object is not deleted with its owner, because a protected Cluster needs it"),
               false);
     }
     return origin == Origin.PLANNER ? DELETE : holdIfCredential(stored, snapshot);
@@ -114,7 +114,12 @@ record DeletionVerdict(Optional<Effect.Update> update, boolean deletes) {
         provider ->
             held.withArray("/metadata/finalizers").add(UsageMarks.HOLD_PREFIX + provider.id()));
     return new DeletionVerdict(
-        update(stored, held, LoopReason.Retained, "it is kept while a cluster needs it"), true);
+        update(
+            stored,
+            held,
+            LoopReason.Retained,
+            "the deletion of this object is delayed for as long as a cluster needs it"),
+        true);
   }
 
   /** Garbage collection must not return to the object, and no owner may wait for it. */

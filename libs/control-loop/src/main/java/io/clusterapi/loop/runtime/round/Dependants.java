@@ -64,7 +64,10 @@ final class Dependants {
     if (!owner.stored().kind().orphanable()) {
       // A user set the finalizer beforehand. The owner needs its dependants to end them in order.
       steps.add(
-          release(owner, Propagation.ORPHAN, "its kind does not support orphaning dependents"));
+          release(
+              owner,
+              Propagation.ORPHAN,
+              "the orphan finalizer was removed, because this kind does not support orphaning dependents"));
       return;
     }
     String uid = owner.stored().uid();
@@ -80,9 +83,16 @@ final class Dependants {
               Action.UPDATE,
               free,
               new Note(
-                  LoopReason.Orphaned, "its owner " + name(owner) + " is deleted without it")));
+                  LoopReason.Orphaned,
+                  "the owner "
+                      + name(owner)
+                      + " is being deleted without its dependents, so this object is kept as an orphan")));
     }
-    steps.add(release(owner, Propagation.ORPHAN, "its dependents no longer refer to it"));
+    steps.add(
+        release(
+            owner,
+            Propagation.ORPHAN,
+            "this object's dependents were orphaned, so its deletion can continue"));
   }
 
   private static void deleteFirst(WorkingSnapshot snapshot, LoadedObject owner, List<Step> steps) {
@@ -97,7 +107,9 @@ final class Dependants {
                 dependant.typed(),
                 new Note(
                     LoopReason.OwnerDeleting,
-                    "its owner " + name(owner) + " is being deleted in the foreground")));
+                    "this object is deleted because its owner "
+                        + name(owner)
+                        + " is being deleted in the foreground")));
       }
       blocked |= blocks(dependant, uid);
     }

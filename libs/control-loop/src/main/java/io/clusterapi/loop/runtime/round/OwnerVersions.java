@@ -57,7 +57,10 @@ final class OwnerVersions {
       findNewer(owner).ifPresent(owner::setApiVersion);
     }
     return new Effect.Update(
-        next, new Note(LoopReason.OwnerVersionRenewed, "its owner has a newer API version"));
+        next,
+        new Note(
+            LoopReason.OwnerVersionRenewed,
+            "an owner reference was updated to the owner's newer API version"));
   }
 
   private static Optional<String> findNewer(OwnerReference owner) {

@@ -211,7 +211,8 @@ public final class PlanningRound {
 
   private void reportUnsettled(List<Change> last) {
     faults.add(
-        "planning does not converge after %d rounds; changed objects: %s"
+        ("reconciliation does not converge: objects were still changing after %d rounds."
+                + " The changed objects are %s")
             .formatted(MOST_ROUNDS, snapshot.touched().keySet()));
     Set<String> unsettled = new LinkedHashSet<>();
     for (Change change : last) {
@@ -226,7 +227,9 @@ public final class PlanningRound {
           .held(uid)
           .ifPresent(
               held -> {
-                showFailure(held, "planning does not converge: each round changes the plan again");
+                showFailure(
+                    held,
+                    "reconciliation does not converge: the controller computes different changes on each attempt");
                 effects.wakeAt(uid, Optional.of(snapshot.now().plus(RETRY_UNSETTLED)));
               });
     }
@@ -305,8 +308,8 @@ public final class PlanningRound {
     String uid = held.stored().uid();
     Kind kind = held.stored().kind();
     String message =
-        ("%s cannot plan this object: %s. Check the fields that were most recently changed or"
-                + " removed. The service will try again.")
+        ("%s cannot reconcile this object: %s."
+                + " Check the fields that were most recently changed or removed. The service will try again.")
             .formatted(definition.name(), cause);
     Optional<ObjectNode> committed =
         Optional.ofNullable(snapshot.touched().get(uid))
@@ -388,7 +391,11 @@ public final class PlanningRound {
     left.ifPresent(there -> effects.wakeAt(uid, plan.wakeAt()));
     if (faults.all().size() > faultsBefore) {
       left.ifPresent(
-          there -> changes.addAll(showFailure(there, "a part of its plan cannot be carried out")));
+          there ->
+              changes.addAll(
+                  showFailure(
+                      there,
+                      "some of the changes that the controller computed for this object cannot be applied")));
     }
     return changes;
   }

@@ -251,7 +251,7 @@ final class RoundEffects {
             delete(
                 held.stored().uid(),
                 Origin.GARBAGE_COLLECTION,
-                new Note(LoopReason.OwnerGone, "its owner is gone"),
+                new Note(LoopReason.OwnerGone, "its owner no longer exists"),
                 ""));
       }
     }

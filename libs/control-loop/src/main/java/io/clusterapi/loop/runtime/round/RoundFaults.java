@@ -28,7 +28,7 @@ public final class RoundFaults {
   void addFailure(String kind, String planner, String object, RuntimeException e) {
     String text = "%s failed on %s (fault ID %s)".formatted(planner, object, ProductFault.id(e));
     faults.add(new Fault(kind, text));
-    LOG.errorf(e, "%s; the rest of the plan still applies", text);
+    LOG.errorf(e, "%s; the other planned changes are still applied", text);
   }
 
   List<Fault> all() {

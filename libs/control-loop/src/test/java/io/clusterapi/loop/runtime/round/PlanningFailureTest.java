@@ -59,7 +59,7 @@ class PlanningFailureTest {
     assertThat(ready.getStatus()).isEqualTo("Unknown");
     assertThat(ready.getReason()).isEqualTo("InternalError");
     assertThat(ready.getMessage())
-        .startsWith("test-svc cannot plan this object: this is a bug in the product")
+        .startsWith("test-svc cannot reconcile this object: this is a bug in the product")
         .containsPattern("fault ID [0-9a-f]{8}")
         .contains("Check the fields that were most recently changed or removed")
         .doesNotContain("hunter2", "Exception");

@@ -384,7 +384,7 @@ class PlanningRoundTest {
     assertThat(cluster.reconcile().faults())
         .singleElement()
         .asString()
-        .contains("does not converge after 25 rounds");
+        .contains("does not converge: objects were still changing after 25 rounds");
   }
 
   @Test

@@ -37,7 +37,9 @@ public final class Complaints {
     if (!diagnosis.field().isEmpty() && !ofCluster) {
       FieldRef own = site.field(diagnosis.field());
       if (question.subject().equals(Subjects.IMAGE) && own.path().endsWith("instanceType")) {
-        return question.unknown("The image depends on the instance type", "Correct the type first");
+        return question.unknown(
+            "The image was not checked, because that check needs a valid instance type",
+            "Correct the instance type first");
       }
       field = field.path().replaceAll("\\[\\d+]", "[]").equals(own.path()) ? field : own;
     }

@@ -25,10 +25,12 @@ public record Demand(FieldRef field, long amount) {
     FieldRef largest = Collections.max(byField.entrySet(), Map.Entry.comparingByValue()).getKey();
     return needed <= left
         ? largest.passed(
-            Subjects.QUOTA, "The quota of %s has room for %d more".formatted(quota, needed))
+            Subjects.QUOTA,
+            "The quota of %s is sufficient: the cluster needs %d more, and that many are available"
+                .formatted(quota, needed))
         : largest.failed(
             Subjects.QUOTA,
-            "The cluster needs %d more, but the quota of %s has only %d left"
+            "The quota of %2$s is too low: the cluster needs %1$d more, but only %3$d are available"
                 .formatted(needed, quota, Math.max(0, left)),
             remedy);
   }

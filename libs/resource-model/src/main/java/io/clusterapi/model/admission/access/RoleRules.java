@@ -22,7 +22,8 @@ public final class RoleRules implements Rules {
     if (rights > MOST_RIGHTS) {
       problems.forbidden(
           "rules",
-          "found %.0f combinations of verb, group, resource and name, but at most %d are allowed; split the Role"
+          ("the rules expand to %.0f combinations of verb, group, resource and name, but at most %d"
+                  + " are allowed; split the Role")
               .formatted(rights, MOST_RIGHTS));
     }
   }

@@ -88,7 +88,7 @@ public final class ClusterClassRules implements Rules {
     } else if (controlPlane.has("healthCheck")) {
       problems.forbidden(
           "spec.controlPlane.healthCheck",
-          "the control plane has no Machines to check; remove this field");
+          "this kind of control plane has no Machines, so a health check does not apply; remove this field");
     }
     for (WorkerKind kind : WorkerKind.values()) {
       workerTemplates(kind, kind.entries(spec), problems);
@@ -100,8 +100,8 @@ public final class ClusterClassRules implements Rules {
     if (inline.isObject() && ForeignKinds.areBridged() && ForeignKinds.isForeign(inline)) {
       problems.forbidden(
           "spec.controlPlane.template",
-          "not supported for a foreign control plane with Machines: create the template in the host"
-              + " cluster, and use templateRef");
+          "an inline template is not supported for a foreign (third-party) control plane that has"
+              + " Machines: create the template in the host cluster, where that provider runs, and use templateRef");
     }
   }
 
@@ -117,7 +117,8 @@ public final class ClusterClassRules implements Rules {
           && bootstrap.has("templateRef")
           && Kinds.find(Groups.BOOTSTRAP, kindOf(bootstrap)).isEmpty()) {
         problems.warn(
-            "%s.bootstrap.templateRef: %s bootstraps these nodes itself, so the %s need not exist"
+            ("%1$s.bootstrap.templateRef: the referenced %3$s is not used and need not exist, because"
+                    + " %2$s bootstraps these nodes itself")
                 .formatted(path, booting.get().name(), kindOf(bootstrap)));
       }
       template(
@@ -196,8 +197,8 @@ public final class ClusterClassRules implements Rules {
       problems.invalid(
           path + ".kind",
           kind,
-          "is a kind of a foreign provider, which MachinePools do not support; use a class in"
-              + " machineDeployments");
+          "is a kind of a foreign (third-party) provider, which MachinePools do not support;"
+              + " define this worker class under spec.workers.machineDeployments instead");
     } else if (!kind.endsWith(ending)) {
       problems.invalid(path + ".kind", kind, "must end in " + ending);
     } else if (apiVersion.startsWith(Groups.CONTROL_PLANE + "/")
@@ -207,7 +208,7 @@ public final class ClusterClassRules implements Rules {
           apiVersion,
           "must be in the API group "
               + Groups.CONTROL_PLANE
-              + " for a control plane, and in another group otherwise");
+              + " for a control plane template, and in a different API group for any other template");
     }
   }
 
@@ -239,7 +240,8 @@ public final class ClusterClassRules implements Rules {
           new HashMap<>(Map.of("cluster.name", "cluster", "random", "x5x5x"));
       more.forEach(variable -> sample.put(variable, "workers"));
       Names.dnsSubdomain(parsed.render(sample))
-          .ifPresent(why -> problems.invalid(path, template, "names generated from it " + why));
+          .ifPresent(
+              why -> problems.invalid(path, template, "names generated from this template " + why));
     } catch (IllegalArgumentException e) {
       problems.invalid(path, template, e.getMessage());
     }

@@ -19,7 +19,10 @@ public final class ConfigMapRules implements Rules {
         .forEachRemaining(
             key -> {
               if (object.path("data").has(key)) {
-                problems.invalid("binaryData[" + key + "]", "", "the same key also exists in data");
+                problems.invalid(
+                    "binaryData[" + key + "]",
+                    "",
+                    "the same key also exists in the ConfigMap's data field");
               }
             });
   }

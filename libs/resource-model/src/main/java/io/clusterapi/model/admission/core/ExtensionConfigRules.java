@@ -31,7 +31,9 @@ public final class ExtensionConfigRules implements Rules {
     String name = Trees.text(object, "metadata.name");
     if (!name.isEmpty() && !name.matches(LABEL)) {
       problems.invalid(
-          "metadata.name", name, LABEL_RULE + ": it becomes the suffix of its handlers' names");
+          "metadata.name",
+          name,
+          LABEL_RULE + ", because the name becomes the suffix of the extension's handler names");
     }
     JsonNode client = Trees.at(object, CLIENT);
     if (client.has("url") == client.has("service")) {

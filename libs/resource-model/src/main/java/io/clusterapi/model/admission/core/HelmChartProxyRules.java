@@ -27,11 +27,13 @@ public final class HelmChartProxyRules implements Rules {
           Map.of(
               "disableHooks", "disable the hooks in the chart's values",
               "dependencyUpdate", "package the chart with its dependencies",
-              "takeOwnership", "add Helm's label and annotations to the existing objects",
-              "options", "read the notes of subcharts in the chart",
+              "takeOwnership", "add Helm's ownership label and annotations to the existing objects",
+              "options", "read the notes of the subcharts in the chart's source files instead",
               "install.includeCRDs", "leave skipCRDs unset to install the chart's CRDs",
-              "upgrade.recreate", "change an annotation of the Pods in the values",
-              "uninstall.description", "keep the text in an annotation"));
+              "upgrade.recreate",
+                  "to restart the Pods, change one of their annotations in the chart's values",
+              "uninstall.description",
+                  "put the description of the uninstall in an annotation instead"));
 
   @Override
   public void applyDefaults(ObjectNode object, Optional<ObjectNode> existing) {
@@ -60,7 +62,9 @@ public final class HelmChartProxyRules implements Rules {
       String namespace = Trees.text(object, field);
       if (!namespace.isEmpty() && !namespace.equals(Trees.text(object, "metadata.namespace"))) {
         problems.invalid(
-            field, namespace, "must be this object's namespace; copy the Secret there");
+            field,
+            namespace,
+            "must be the same as this HelmChartProxy's namespace; copy the Secret into that namespace");
       }
     }
     if (existing.filter(old -> isOnce(old) != isOnce(object)).isPresent()) {
@@ -100,7 +104,9 @@ public final class HelmChartProxyRules implements Rules {
     } else if (name.length() > LONGEST_RELEASE_NAME
         && Trees.text(object, "spec.releaseName").isEmpty()) {
       problems.required(
-          "spec.releaseName", "the object's name has more than the 53 characters that Helm allows");
+          "spec.releaseName",
+          "must be set, because metadata.name is longer than the 53 characters that Helm allows in"
+              + " a release name");
     }
   }
 

@@ -50,7 +50,8 @@ public final class MachineHealthCheckRules implements Rules {
         problems.invalid(
             path + ".checks.unhealthyMachineConditions[" + i + "].type",
             type,
-            "must be a condition that does not depend on this check, such as InfrastructureReady");
+            "must not be a condition that is derived from this health check's result; use an"
+                + " independent one, such as InfrastructureReady");
       }
     }
     String trigger = path + "." + TRIGGER;
@@ -89,8 +90,8 @@ public final class MachineHealthCheckRules implements Rules {
       problems.invalid(
           path,
           range,
-          "the first number must not be greater than the second, and neither may have more than 9"
-              + " digits");
+          "the start of the range must not be greater than its end, and neither number may have"
+              + " more than 9 digits");
     }
   }
 }

@@ -52,7 +52,7 @@ public final class MachinePoolRules implements Rules {
             old ->
                 problems.forbidden(
                     INFRASTRUCTURE,
-                    "field is immutable, stored is %s %s: change that object, or add another MachinePool"
+                    "field is immutable, stored is %s %s: edit the referenced object instead, or add another MachinePool"
                         .formatted(old.path("kind").asText(), old.path("name").asText())));
   }
 
@@ -60,7 +60,10 @@ public final class MachinePoolRules implements Rules {
     String kind = Trees.text(object, path);
     if (kind.endsWith("Template")) {
       problems.invalid(
-          path, kind, "must not be a template: all instances of a pool share one object");
+          path,
+          kind,
+          "must not be a template kind: a MachinePool references one object directly, which all of"
+              + " its instances share");
     }
   }
 }

@@ -191,7 +191,8 @@ public final class MachineSpecRules {
       sample.put(owner + ".name", "owner");
       sample.put("random", "x5x5x");
       Names.dnsSubdomain(parsed.render(sample))
-          .ifPresent(why -> problems.invalid(path, template, "names generated from it " + why));
+          .ifPresent(
+              why -> problems.invalid(path, template, "names generated from this template " + why));
     } catch (IllegalArgumentException e) {
       problems.invalid(path, template, e.getMessage());
     }

@@ -63,15 +63,15 @@ public record RunningNetwork(JsonNode running) {
       problems.invalid(
           ENDPOINT,
           endpoint,
-          ("the cluster uses %s, and new Machines could not join at another endpoint: keep it."
-                  + " To use another host, first add that host to apiServer.certSANs of the control"
-                  + " plane")
+          ("the cluster uses the endpoint %s, and new Machines could not join at another endpoint:"
+                  + " restore the previous value. To use another host, first add that host to"
+                  + " apiServer.certSANs of the control plane")
               .formatted(endpointInUse()));
     } else if (!endpoint.isEmpty()
         && !endpoint.equals(endpoint(old))
         && !endpoint.equalsIgnoreCase(endpointInUse())) {
       problems.warn(
-          "%s: only new Machines and kubeconfigs use %s. The cluster itself keeps %s"
+          "%s: only new Machines and kubeconfigs use %s. The cluster's own configuration keeps the endpoint %s"
               .formatted(ENDPOINT, endpoint, endpointInUse()));
     }
     for (Setting setting : SETTINGS) {
@@ -98,7 +98,9 @@ public record RunningNetwork(JsonNode running) {
       if (isInitializedByKubeadm(old)
           && !declared.isEmpty()
           && !declared.equals(setting.declaredIn(old))) {
-        problems.warn(setting.field() + ": the cluster keeps the value that it was created with");
+        problems.warn(
+            setting.field()
+                + ": this edit has no effect, because the cluster keeps the value that it was created with");
       }
     }
   }

@@ -32,7 +32,8 @@ public final class SecretRules implements Rules {
     if (object.path("type").asText().equals("kubernetes.io/tls")) {
       for (String key : new String[] {"tls.crt", "tls.key"}) {
         if (!object.path("data").has(key)) {
-          problems.required("data[" + key + "]", "a Secret of type kubernetes.io/tls needs it");
+          problems.required(
+              "data[" + key + "]", "must be set in a Secret of type kubernetes.io/tls");
         }
       }
     }

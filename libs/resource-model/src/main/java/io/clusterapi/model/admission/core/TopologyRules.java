@@ -38,7 +38,7 @@ final class TopologyRules {
       return;
     }
     if (existing.isPresent() && !had) {
-      problems.forbidden(PATH, "cannot be set on an existing Cluster");
+      problems.forbidden(PATH, "cannot be added to a Cluster that was created without a topology");
     }
     for (String field : new String[] {"name", "namespace"}) {
       JsonNode name = topology.path("classRef").path(field);

@@ -49,7 +49,8 @@ final class ControlPlaneSpecRules {
       problems.invalid(
           at,
           surge,
-          "0 removes a Machine before it adds one and needs at least 3 replicas, found "
+          "can be 0 only with at least 3 replicas, because a Machine is then removed before its"
+              + " replacement is added; replicas is "
               + spec.path("replicas"));
     }
   }

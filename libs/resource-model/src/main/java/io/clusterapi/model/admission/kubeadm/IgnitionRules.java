@@ -20,7 +20,8 @@ final class IgnitionRules {
   static void check(JsonNode spec, String path, Problems problems) {
     if (!spec.path("format").asText().equals("ignition")) {
       if (spec.has("ignition")) {
-        problems.forbidden(path + ".ignition", "needs format: ignition; set that or remove it");
+        problems.forbidden(
+            path + ".ignition", "requires format: ignition; set that format, or remove this field");
       }
       return;
     }
@@ -89,7 +90,8 @@ final class IgnitionRules {
       device(filesystem, at, problems);
       for (String field : List.of("partition", "replaceFS")) {
         if (filesystem.has(field)) {
-          problems.forbidden(at + "." + field, UNSUPPORTED + "name the partition in device");
+          problems.forbidden(
+              at + "." + field, UNSUPPORTED + "specify the partition in the device field");
         }
       }
       String format = filesystem.path("filesystem").asText();

@@ -133,9 +133,9 @@ public final class KubeadmControlPlaneRules implements Rules {
       problems.invalid(
           "spec.version",
           after,
-          "Kubernetes is upgraded one minor version at a time; from "
+          "Kubernetes is upgraded one minor version at a time; the next minor version after "
               + before
-              + " the next is v"
+              + " is v"
               + from.getMajor()
               + "."
               + (from.getMinor() + 1));
@@ -152,8 +152,8 @@ public final class KubeadmControlPlaneRules implements Rules {
     Semver to = ImageTags.version(after);
     if (from != null && to != null && to.isLowerThan(from)) {
       problems.warn(
-          ("%s.dns.imageTag: %s is older than %s. The condition AddOnsUpToDate reports if CoreDNS"
-                  + " cannot be downgraded")
+          ("%s.dns.imageTag: %s is older than the current tag %s."
+                  + " If CoreDNS cannot be downgraded, the AddOnsUpToDate condition will report it")
               .formatted(CLUSTER, after, before));
     }
   }

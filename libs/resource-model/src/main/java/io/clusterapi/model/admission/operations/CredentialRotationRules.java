@@ -37,7 +37,7 @@ public final class CredentialRotationRules implements Rules {
     for (int i = 0; i < listed.size(); i++) {
       if (!targets.add(listed.path(i).asText())) {
         problems.invalid(
-            "spec.targets[%d]".formatted(i), listed.path(i).asText(), "must be named only once");
+            "spec.targets[%d]".formatted(i), listed.path(i).asText(), "must be listed only once");
       }
     }
     JsonNode replacements = object.at("/spec/replacements");
@@ -47,7 +47,7 @@ public final class CredentialRotationRules implements Rules {
         problems.invalid(
             "spec.replacements[%d].target".formatted(i),
             target,
-            "must be one of spec.targets, and be named only once");
+            "must be one of spec.targets, and be listed only once");
       }
     }
   }
@@ -59,18 +59,23 @@ public final class CredentialRotationRules implements Rules {
       return;
     }
     if (FINAL_PHASES.contains(phase) && wanted.equals(CredentialRotationSpec.UNDO)) {
-      problems.invalid(ADVANCE, wanted, "cannot be undone: the old keys have been erased");
+      problems.invalid(
+          ADVANCE,
+          wanted,
+          "the rotation can no longer be undone, because the old keys have been erased");
     } else if (UNDOING_PHASES.contains(phase) && !wanted.equals(CredentialRotationSpec.UNDO)) {
       problems.invalid(
           ADVANCE,
           wanted,
-          "must remain Undo while the rotation is being undone: create another CredentialRotation");
+          "must remain Undo while the rotation is being undone: to rotate again, create another"
+              + " CredentialRotation");
     } else if (phase.equals(CredentialRotationSpec.SWITCH)
         && wanted.equals(CredentialRotationSpec.TRUST)) {
       problems.invalid(
           ADVANCE,
           wanted,
-          "cannot be set, since the Switch phase has begun: set Undo to roll back");
+          "cannot be set back to Trust, because the Switch phase has begun: to roll back, set this"
+              + " field to Undo");
     }
   }
 }

@@ -21,7 +21,7 @@ public final class EtcdRestoreRules implements Rules {
       problems.invalid(
           "spec.destroyControlPlane",
           confirmed,
-          "must be true: a restore deletes all control-plane Machines");
+          "must be true, to confirm that the restore deletes all control-plane Machines");
     }
     checkOriginal(object.path("spec"), problems);
   }

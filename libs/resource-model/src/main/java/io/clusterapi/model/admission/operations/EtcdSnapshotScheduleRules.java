@@ -23,8 +23,8 @@ public final class EtcdSnapshotScheduleRules implements Rules {
       problems.invalid(
           "spec.keep",
           keep,
-          "would keep no snapshots, since an omitted period keeps none; set the periods to keep,"
-              + " or set last: 1 to keep only the newest");
+          "would keep no snapshots, because every count is 0 or omitted; set at least one count"
+              + " above 0, such as last: 1 to keep only the newest snapshot");
     }
   }
 }

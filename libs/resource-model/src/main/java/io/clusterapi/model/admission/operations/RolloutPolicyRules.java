@@ -35,7 +35,7 @@ public final class RolloutPolicyRules implements Rules {
       String name = stages.path(i).path("name").asText();
       Names.dnsLabel(name).ifPresent(why -> problems.invalid(path + ".name", name, why));
       if (!names.add(name)) {
-        problems.invalid(path + ".name", name, "an earlier stage has this name");
+        problems.invalid(path + ".name", name, "must be unique: an earlier stage has this name");
       }
       checkStage(stages.path(i), path, i == stages.size() - 1, problems);
     }
@@ -63,7 +63,8 @@ public final class RolloutPolicyRules implements Rules {
     if (!last && Selectors.isEmpty(stage.path("clusterSelector"))) {
       problems.forbidden(
           path + ".clusterSelector",
-          "selects all Clusters and leaves none for later stages: add a label, or put this stage last");
+          "selects all Clusters and leaves none for later stages: add a label to this selector, or"
+              + " put this stage last");
     }
     JsonNode limit = stage.path("maxConcurrent");
     boolean valid =
@@ -98,11 +99,11 @@ public final class RolloutPolicyRules implements Rules {
     if (!images.path("pin").asBoolean()) {
       if (images.path("hold").asBoolean()) {
         problems.forbidden(
-            "spec.images.hold", "holds only pinned images: set spec.images.pin to true");
+            "spec.images.hold", "applies only to pinned images: set spec.images.pin to true");
       }
       if (!skip.isEmpty()) {
         problems.forbidden(
-            "spec.images.skip", "skips only pinned images: set spec.images.pin to true");
+            "spec.images.skip", "applies only to pinned images: set spec.images.pin to true");
       }
     }
     for (int i = 0; i < skip.size(); i++) {
@@ -125,7 +126,7 @@ public final class RolloutPolicyRules implements Rules {
       String path = "spec.gates[" + i + "]";
       String type = gates.path(i).path("type").asText();
       if (!types.add(type)) {
-        problems.invalid(path + ".type", type, "an earlier gate has this type");
+        problems.invalid(path + ".type", type, "must be unique: an earlier gate has this type");
       }
     }
   }
@@ -164,7 +165,8 @@ public final class RolloutPolicyRules implements Rules {
     }
     problems.warn(
         pathOf(key)
-            + " approves nothing: use the stage's name and its changeToApprove from status.stages");
+            + " does not approve any change: the annotation's key must end with the name of a stage,"
+            + " and its value must be that stage's changeToApprove in status.stages");
   }
 
   private static String pathOf(String annotation) {

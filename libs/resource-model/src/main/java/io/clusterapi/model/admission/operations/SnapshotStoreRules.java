@@ -33,10 +33,13 @@ public final class SnapshotStoreRules implements Rules {
     }
     String endpoint = Trees.text(spec, "s3.endpoint");
     if (needsPathStyle(endpoint) && !spec.at("/s3/pathStyle").asBoolean()) {
-      problems.required("spec.s3.pathStyle", "must be true for an endpoint with an IP address");
+      problems.required(
+          "spec.s3.pathStyle",
+          "must be true when the host in spec.s3.endpoint is written as an IP address");
     }
     if (endpoint.startsWith("http:") && spec.path("s3").has("caBundle")) {
-      problems.forbidden("spec.s3.caBundle", "needs an endpoint with https://");
+      problems.forbidden(
+          "spec.s3.caBundle", "can be set only if spec.s3.endpoint begins with https://");
     }
     for (String place : List.of("spec.folder.name", "spec.s3.bucket", "spec.s3.prefix")) {
       if (!Trees.text(object, place).equals(Trees.text(existing.orElse(object), place))) {

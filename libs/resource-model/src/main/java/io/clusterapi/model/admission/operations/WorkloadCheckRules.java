@@ -65,7 +65,7 @@ public final class WorkloadCheckRules implements Rules {
       problems.invalid(
           path + ".minObjects",
           rule.path("minObjects"),
-          "must be 0 or 1 in a rule that names one object");
+          "must be 0 or 1, because the rule selects a single object by name");
     }
     Selectors.check(rule.path("selector"), path + ".selector", problems);
   }

@@ -22,7 +22,8 @@ class HistorySettings {
           long maxBytes) {
     if (age.compareTo(MIN_AGE) < 0 || age.compareTo(MAX_AGE) > 0) {
       throw new ConfigurationException(
-          "capi.history.retention: expected a duration from 1M to 3650D, found %d seconds"
+          ("capi.history.retention: expected a duration from 1 minute (1M) to 3650 days (3650D),"
+                  + " found %d seconds")
               .formatted(age.toSeconds()));
     }
     if (maxBytes < MIN_BYTES) {

@@ -92,7 +92,9 @@ public class HistoryWriter {
     private static final long serialVersionUID = 1L;
 
     UnusableRecord(RuntimeException cause) {
-      super("the history cannot use the record: " + PlainWords.of(cause), cause);
+      super(
+          "the Kafka record cannot be added to the cluster's history: " + PlainWords.of(cause),
+          cause);
     }
   }
 

@@ -41,7 +41,7 @@ public final class HelmReleaseController implements Controller<HelmReleaseProxy>
     if (obstacles.stopAll() || (chart != null && chart.paused())) {
       scope.findRunning().ifPresent(Operation::forget);
     } else if (cluster.isMarkedForDeletion()) {
-      scope.drop("the release is deleted with its Cluster");
+      scope.drop("the Cluster is being deleted, so its Helm release needs no uninstall");
     } else if (!scope
             .object()
             .getMetadata()
@@ -54,8 +54,8 @@ public final class HelmReleaseController implements Controller<HelmReleaseProxy>
       scope.withdrawReport();
       scope.show(
           AddonReason.ChartProxyMissing,
-          ("HelmChartProxy %s is missing, and its release stays installed: apply it again,"
-                  + " or delete this object")
+          ("HelmChartProxy %s is missing, but its Helm release stays installed: apply the"
+                  + " HelmChartProxy again, or delete this HelmReleaseProxy")
               .formatted(name));
     } else {
       new ReleaseStep(scope, cluster, chart, charts.values(), obstacles).plan();

@@ -75,7 +75,7 @@ record ReleaseHolds(ReleaseScope scope, Cluster cluster, ChartView chart, Releas
         .findNamedSuccessor()
         .map(
             next ->
-                "the annotation %s of HelmChartProxy %s names it"
+                "the annotation %s of HelmChartProxy %s refers to this release"
                     .formatted(ReleaseAdoption.REPLACES, next.name()))
         .or(
             () ->
@@ -83,7 +83,8 @@ record ReleaseHolds(ReleaseScope scope, Cluster cluster, ChartView chart, Releas
                     .findPossibleSuccessor()
                     .map(
                         next ->
-                            "HelmChartProxy %s may be meant to replace it".formatted(next.name())));
+                            "HelmChartProxy %s may be intended to replace this release"
+                                .formatted(next.name())));
   }
 
   private Optional<String> askGuard(ChartView owner) {
@@ -96,7 +97,9 @@ record ReleaseHolds(ReleaseScope scope, Cluster cluster, ChartView chart, Releas
   }
 
   private String describe(String cause, Place place, String why, ChartView owner) {
-    return "%s, but release %s stays because %s. Revert the change, or annotate HelmReleaseProxy %s with %s=true to uninstall. Delete that object to leave the release unmanaged"
+    return ("%s, but release %s stays installed because %s."
+            + " Revert the change, or annotate HelmReleaseProxy %s with %s=true to uninstall the release."
+            + " To leave the release installed but unmanaged, delete that HelmReleaseProxy")
         .formatted(
             cause,
             place,

@@ -84,7 +84,7 @@ final class ReleaseStep {
     Optional<String> hold =
         holds
             .findUninstallHold(
-                "HelmChartProxy %s names the release %s".formatted(chart.name(), place))
+                "HelmChartProxy %s now specifies the release %s".formatted(chart.name(), place))
             .or(() -> rival.isEmpty() ? holds.findReplacementHold() : Optional.empty());
     if (hold.isEmpty() || memory.deployed == null) {
       scope.object().setSpec(chart.describeFor(snapshot, place));
@@ -94,25 +94,26 @@ final class ReleaseStep {
       showHold(hold.get());
     } else if (unreachable.isPresent()) {
       showConflict(
-          ("HelmChartProxy %s has the release %s, which Helm cannot rename to %s: correct"
-                  + " spec.namespace and spec.releaseName, or remove the annotation %s")
+          ("HelmChartProxy %s has installed the release %s, which Helm cannot rename to %s."
+                  + " To take over that release, set spec.namespace and spec.releaseName to match it;"
+                  + " otherwise remove the annotation %s")
               .formatted(chart.predecessor(), unreachable.get(), place, ReleaseAdoption.REPLACES));
     } else if (rival.isPresent()) {
       memory.disown(place);
       showConflict(
-          "HelmChartProxy %s already manages the release %s: delete it%s"
+          "HelmChartProxy %s already manages the release %s: delete that HelmChartProxy%s"
               .formatted(
                   rival.get().name(),
                   place,
                   chart.replaces(rival.get())
-                      ? " or deselect the Cluster to hand the release over"
+                      ? " or stop it from selecting the Cluster, so that this one can take over the release"
                       : ", or change spec.releaseName"));
     } else if (chart.isOnce() && isIntact()) {
       awaitWorkloads();
     } else if (chart.version() == null) {
       show(
           AddonReason.PreparingToHelmInstall,
-          "Waiting for HelmChartProxy " + chart.name() + " to resolve its version");
+          "Waiting for HelmChartProxy " + chart.name() + " to resolve its chart version");
     } else if (isInitialized()) {
       render();
     } else {
@@ -227,9 +228,9 @@ final class ReleaseStep {
         token,
         "Release "
             + claims.place()
-            + " is to be deployed with version "
+            + " needs to be deployed with chart version "
             + chart.version()
-            + " and its values")) {
+            + " and the current values")) {
       if (!memory.places.contains(claims.place())) {
         memory.places.add(claims.place());
       }
@@ -258,7 +259,8 @@ final class ReleaseStep {
               claims.place().toString(),
               String.valueOf(chart.predecessor()),
               List.of(verdict, holds.isAllowed(), generated).toString()),
-          "Helm installs version %s as release %s".formatted(chart.version(), claims.place()));
+          "installing chart version %s as Helm release %s"
+              .formatted(chart.version(), claims.place()));
     }
   }
 
@@ -312,7 +314,7 @@ final class ReleaseStep {
               .isPresent();
       show(
           held ? AddonReason.RolloutHeld : AddonReason.HelmReleasePending,
-          "%s. Its release stays until HelmChartProxy %s has taken it over"
+          "%s. The Helm release stays installed until HelmChartProxy %s has taken it over"
               .formatted(cause, heir.name()));
     }
   }
@@ -332,7 +334,7 @@ final class ReleaseStep {
       report(Distance.OUTDATED, token);
       show(
           AddonReason.HelmReleasePending,
-          "%s. Its release stays until HelmChartProxy %s can replace it"
+          "%s. The Helm release stays installed until HelmChartProxy %s can replace it"
               .formatted(cause, replacement.get().name()));
     } else if (hold.isPresent() && !leavesUnmanaged()) {
       showHold(hold.get());
@@ -375,7 +377,7 @@ final class ReleaseStep {
               + ". "
               + rollout
                   .flatMap(ClusterRollout::describeEditWait)
-                  .orElse("The change waits for its permit"));
+                  .orElse("Waiting until the change is permitted to roll out"));
     } else if (!snapshot
         .view(WorkloadObserved.class)
         .map(WorkloadObserved::getConnected)

@@ -258,7 +258,8 @@ final class ClearanceRound {
       plan.because(
           Note.of(
               CheckReason.CorrectionAllowed,
-              "Change %s may replace the Machines created since %s, although a WorkloadCheck fails",
+              "Change %s is allowed to roll out although a WorkloadCheck is failing, so that it can"
+                  + " replace the possibly faulty Machines that were created since %s",
               pending.orElseThrow().id(),
               next.suspectSince()));
     }

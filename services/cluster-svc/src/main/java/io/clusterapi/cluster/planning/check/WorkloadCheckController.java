@@ -32,7 +32,7 @@ public final class WorkloadCheckController implements Controller<WorkloadCheck> 
     WorkloadCheckStatus status = check.getStatus();
     Progress.ready(
             CheckReason.CheckInEffect.name(),
-            "each selected Cluster has the result in its condition " + Clearance.CONDITION)
+            "each selected Cluster reports the result in its condition " + Clearance.CONDITION)
         .writeTo(status, check, snapshot.now());
     selected(check)
         .ask(plan, snapshot)

@@ -159,7 +159,7 @@ public final class ClusterDeletion {
               .workers()
               .filter(workers -> workers.getSeenStage() != DeletionStage.NONE)
               .map(ClusterDeletion::describeRemaining)
-              .orElse("* waiting for machine-svc to observe the deletion");
+              .orElse("* waiting for machine-svc to observe the deletion of the Cluster");
       case CONTROL_PLANE ->
           cluster.getSpec().controlPlaneRef == null
               ? "Waiting for control plane Machines to be deleted"

@@ -78,25 +78,27 @@ public final class DeletionRequestController implements Controller<DeletionReque
       if (hold.isPresent()) {
         return Progress.stalled(
             hold.get().reason(),
-            "If you release this request after %s, %s is deleted immediately. %s"
+            "This DeletionRequest is on hold. If you release the hold after %s, %s is deleted immediately. %s"
                 .formatted(deadline, subject, hold.get().message()));
       }
       if (Protection.isOn(cluster.getMetadata().getAnnotations())) {
         return Progress.stalled(
             ClusterReason.ClusterProtected.name(),
-            "%s is protected: remove its annotation %s, or delete this request"
+            "%s is protected from deletion: remove the Cluster's annotation %s, or delete this DeletionRequest"
                 .formatted(subject, Protection.ANNOTATION));
       }
       if (now.isBefore(deadline)) {
         plan.wakeAt(deadline);
         return Progress.reconciling(
             ClusterReason.GracePeriod.name(),
-            "%s will be deleted at %s; delete this request to cancel the deletion"
+            "%s will be deleted at %s; delete this DeletionRequest to cancel the deletion"
                 .formatted(subject, deadline));
       }
       if (Clusters.isPaused(cluster)) {
         return Progress.stalled(
-            ClusterReason.Paused.name(), subject + " is paused: resume it, or delete this request");
+            ClusterReason.Paused.name(),
+            subject
+                + " is paused, so it is not deleted: resume the Cluster, or delete this DeletionRequest");
       }
       plan.effect(
           new Effect.Delete(

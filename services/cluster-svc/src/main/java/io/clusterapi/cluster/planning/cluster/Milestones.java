@@ -103,7 +103,9 @@ final class Milestones {
     } else if (announced
         && Conditions.isFalse(conditions, "Available")
         && hasStoppedServing(before)) {
-      add(ClusterUnavailable, "the cluster is no longer available");
+      add(
+          ClusterUnavailable,
+          "the Cluster's condition Available has changed to False; see that condition for the cause");
     }
   }
 
@@ -185,7 +187,7 @@ final class Milestones {
     if (is(open, UpgradeStarted)) {
       addOfUpgrade(
           ControlPlaneUpgraded,
-          "has reached the whole control plane",
+          "is complete on all control plane Machines",
           open.fromVersion,
           open.toVersion);
     }

@@ -40,10 +40,10 @@ public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<Strin
       Optional<Boolean> selects = selects(extension.getSpec().namespaceSelector, snapshot);
       if (selects.isEmpty()) {
         unknown.add(
-            "%s cannot be matched until the labels of namespace %s are known"
+            "cannot determine whether %s applies until the labels of namespace %s are known"
                 .formatted(id, snapshot.namespace()));
       } else if (selects.get() && ExtensionConfigController.awaitsFirstDiscovery(extension)) {
-        unknown.add(id + " has not completed its first discovery");
+        unknown.add(id + " has not finished discovering its extension's handlers yet");
       } else if (selects.get()) {
         serving.add(extension);
       }
@@ -85,7 +85,7 @@ public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<Strin
 
   /** The same words for a missing extension and for that of other namespaces. */
   public static String describeMissing(String handler, String namespace) {
-    return "no ExtensionConfig %s serves the namespace %s"
+    return "ExtensionConfig %s does not exist, or does not select the namespace %s"
         .formatted(extensionOf(handler), namespace);
   }
 

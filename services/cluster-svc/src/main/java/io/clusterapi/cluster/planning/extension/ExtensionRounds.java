@@ -103,7 +103,7 @@ public final class ExtensionRounds {
                   StoredJson.text(new Request(call, question, round))),
               Note.of(
                   ClusterReason.ExtensionCalled,
-                  "%s of ExtensionConfig %s",
+                  "calling the hook %s of ExtensionConfig %s",
                   call.call().hook(),
                   call.extension())));
     }

@@ -40,8 +40,8 @@ public final class UpdaterMark {
         new Note(
             ClusterReason.Discovered,
             mark.isEmpty()
-                ? "no extension updates its Machines in place"
-                : "an extension may update its Machines in place"));
+                ? "no extension is registered to update the Cluster's Machines in place"
+                : "an extension may now update the Cluster's Machines in place instead of replacing them"));
   }
 
   private static String compute(ClusterSnapshot snapshot) {

@@ -24,12 +24,15 @@ public final class Budgets {
   private static UpgradeFinding describe(Survey.Budget budget) {
     String object = "PodDisruptionBudget " + budget.name();
     String found =
-        "It allows no eviction with %d of %d Pods healthy"
+        "The PodDisruptionBudget does not allow any eviction, with %d of %d Pods healthy"
             .formatted(budget.healthy(), budget.expected());
     return budget.healthy() >= budget.expected()
         ? UpgradeRisk.BUDGETS.failed(
-            object, found, "Add a replica, lower spec.minAvailable, or raise spec.maxUnavailable")
+            object,
+            found,
+            "Add a replica to the workload, or lower spec.minAvailable or raise spec.maxUnavailable"
+                + " in the PodDisruptionBudget")
         : UpgradeRisk.BUDGETS.warning(
-            object, found, "Repair the other Pods, or drains will wait for them");
+            object, found, "Repair the unhealthy Pods; otherwise Node drains will wait for them");
   }
 }

@@ -78,7 +78,8 @@ public final class CloudQuestion {
     }
     for (UpgradeCheckSpec.Image image : imagesOf(request)) {
       if (groups.stream().noneMatch(group -> group.name().equals(image.group))) {
-        remarks.add(unused(image, "the cluster has no such group"));
+        remarks.add(
+            unused(image, "the cluster has no control plane or worker group with that name"));
       }
     }
   }
@@ -108,7 +109,7 @@ public final class CloudQuestion {
         findings.add(
             UpgradeRisk.QUOTA.warning(
                 objectOf(finding),
-                finding.found() + ", so the groups must be upgraded one at a time",
+                finding.found() + ", so the groups of Machines must be upgraded one at a time",
                 finding.remedy()));
       } else if (ROOM.contains(subject)) {
         findings.add(translate(UpgradeRisk.QUOTA, finding));
@@ -195,7 +196,7 @@ public final class CloudQuestion {
   private static UpgradeFinding unused(UpgradeCheckSpec.Image image, String why) {
     return UpgradeRisk.IMAGE.failed(
         "UpgradeCheck, spec.images",
-        "It has an image for %s, but %s".formatted(image.group, why),
+        "An entry of spec.images specifies an image for %s, but %s".formatted(image.group, why),
         "Correct or remove the entry");
   }
 
@@ -206,7 +207,12 @@ public final class CloudQuestion {
             .filter(image -> image.group.equals(group.machines().name()))
             .findFirst();
     if (path.isEmpty() || given.isEmpty()) {
-      given.ifPresent(image -> remarks.add(unused(image, "that group's template names no image")));
+      given.ifPresent(
+          image ->
+              remarks.add(
+                  unused(
+                      image,
+                      "the machine template of that group does not specify an image to replace")));
       path.ifPresent(
           field ->
               remarkOnOldImage(
@@ -248,8 +254,9 @@ public final class CloudQuestion {
       remarks.add(
           UpgradeRisk.IMAGE.warning(
               group.title(),
-              "It is upgraded to %s, but keeps the image %s".formatted(next.version(), image),
-              "Specify an image that has the new kubelet version"));
+              "The Machines will be upgraded to %s, but their template still uses the image %s"
+                  .formatted(next.version(), image),
+              "Specify a machine image that contains the kubelet of the new Kubernetes version"));
     }
   }
 }

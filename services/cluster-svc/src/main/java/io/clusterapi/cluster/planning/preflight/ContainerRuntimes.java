@@ -25,7 +25,8 @@ public final class ContainerRuntimes {
     return List.of(
         UpgradeRisk.SKEW.warning(
             "Node " + old.get(0).node(),
-            "Support for containerd 1.x ends with Kubernetes v1.%d, but %d of %d Nodes run it, such as %s"
+            ("Support for containerd 1.x ends with Kubernetes v1.%d, but %d of %d Nodes still run"
+                    + " containerd 1.x (for example, %s)")
                 .formatted(
                     FIRST_MINOR_WITHOUT_CONTAINERD_1,
                     old.size(),

@@ -48,12 +48,15 @@ public record EtcdSafety(Cluster cluster, KubeadmControlPlane controlPlane) {
     String object = "KubeadmControlPlane " + controlPlane.getMetadata().getName();
     String found = HEALTHY + " is not true: " + Conditions.message(conditions(), HEALTHY);
     String remedy =
-        "Repair the member, or delete its Machine. See: clusterctl describe cluster " + arguments();
+        "Repair the unhealthy etcd member, or delete its Machine. See: clusterctl describe cluster "
+            + arguments();
     if (Conditions.isFalse(conditions(), HEALTHY)) {
       return UpgradeRisk.ETCD.failed(object, found, remedy);
     }
     return isRolling()
-        ? UpgradeRisk.ETCD.skipped("The rollout has begun, and checks etcd before each Machine")
+        ? UpgradeRisk.ETCD.skipped(
+            "Skipped because the control plane rollout has already begun."
+                + " The rollout itself checks etcd's health before it replaces each Machine")
         : UpgradeRisk.ETCD.unknown(object, found, remedy);
   }
 
@@ -82,7 +85,8 @@ public record EtcdSafety(Cluster cluster, KubeadmControlPlane controlPlane) {
               .formatted(schedule.get().getMetadata().getName()));
     }
     String object = "Cluster " + cluster.getMetadata().getName();
-    String found = "It has no verified snapshot from the last %d hours".formatted(RECENT.toHours());
+    String found =
+        "The Cluster has no verified snapshot from the last %d hours".formatted(RECENT.toHours());
     String command = "clusterctl snapshot take " + arguments();
     return hasStore
         ? UpgradeRisk.SNAPSHOT.failed(object, found, "Run: " + command)

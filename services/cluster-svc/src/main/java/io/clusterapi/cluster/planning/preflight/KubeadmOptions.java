@@ -29,9 +29,17 @@ public final class KubeadmOptions {
   }
 
   private static UpgradeFinding describe(String object, RemovedOptions.Use use) {
-    String found = "It has %s, but %s".formatted(use.name(), use.reason());
+    String found = "It uses %s, but %s".formatted(use.name(), use.reason());
     return use.onlyInit()
-        ? UpgradeRisk.APIS.warning(object, found, "Remove it, or a snapshot restore will fail")
-        : UpgradeRisk.APIS.failed(object, found, "Remove it, or new Machines cannot join");
+        ? UpgradeRisk.APIS.warning(
+            object,
+            found,
+            "Remove the unsupported option from the kubeadm configuration; otherwise restoring an"
+                + " etcd snapshot will fail")
+        : UpgradeRisk.APIS.failed(
+            object,
+            found,
+            "Remove the unsupported option from the kubeadm configuration; otherwise new Machines"
+                + " cannot join the cluster");
   }
 }

@@ -79,7 +79,7 @@ public final class RemovedApis {
     int removedIn = uses.get(name).values().iterator().next().removedIn();
     String object = "API " + name;
     String found =
-        "v1.%d removes it, and clients have requested it at %s"
+        "Kubernetes v1.%d removes this API, but clients have requested it from these API servers: %s"
             .formatted(removedIn, String.join(", ", uses.get(name).keySet()));
     String remedy =
         "Update those clients; the audit log marks their requests with k8s.io/deprecated";
@@ -90,12 +90,12 @@ public final class RemovedApis {
     return count(name).equals(request.counts().get(name)) && !now.isBefore(since.plus(quietPeriod))
         ? UpgradeRisk.APIS.warning(
             object,
-            found + ", but not since " + since,
-            "Make sure that no infrequent job still needs it")
+            found + ". The API has not been requested since " + since,
+            "Make sure that no infrequent job still needs this API")
         : UpgradeRisk.APIS.failed(
             object,
             found,
-            "%s. The check stops blocking the upgrade after %s without such a request"
+            "%s. The check stops blocking the upgrade once no client has requested this API for %s"
                 .formatted(remedy, quietPeriod.toString().substring(2).toLowerCase(Locale.ROOT)));
   }
 

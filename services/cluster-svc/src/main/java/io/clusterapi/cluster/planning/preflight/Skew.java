@@ -35,7 +35,7 @@ public final class Skew {
             .toList();
     String target = route.get(route.size() - 1);
     if (!Versions.isKnown(target)) {
-      return List.of(UpgradeRisk.SKEW.skipped("The control plane declares no version"));
+      return List.of(UpgradeRisk.SKEW.skipped("The control plane does not specify a version"));
     }
     List<UpgradeFinding> findings = new ArrayList<>();
     String from = running;
@@ -77,7 +77,7 @@ public final class Skew {
       }
     }
     return findings.isEmpty()
-        ? List.of(UpgradeRisk.SKEW.passed("All kubelets can work with " + target))
+        ? List.of(UpgradeRisk.SKEW.passed("All kubelet versions are compatible with " + target))
         : findings;
   }
 
@@ -102,8 +102,10 @@ public final class Skew {
     }
     return Optional.of(
         behind < 0
-            ? "Its version %s is newer than the control plane's %s".formatted(kubelet, controlPlane)
-            : "Its version %s would be %d minor versions behind %s, but at most %d are allowed"
+            ? "The kubelet version %s is newer than the control plane's version %s"
+                .formatted(kubelet, controlPlane)
+            : ("The kubelet version %s would be %d minor versions behind the control plane's version"
+                    + " %s, but at most %d are allowed")
                 .formatted(kubelet, behind, controlPlane, allowed));
   }
 }

@@ -76,7 +76,8 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
           scope,
           Progress.stalled(
               ClusterReason.ClusterNotFound.name(),
-              "this namespace has no Cluster %s: create it, or delete this check".formatted(name)));
+              "Cluster %s does not exist in this namespace: create it, or delete this UpgradeCheck"
+                  .formatted(name)));
     } else if (awaitRun(scope, cluster.get())) {
       show(scope, weigh(check.getStatus(), cluster.get()));
       expire(scope, cluster.get());

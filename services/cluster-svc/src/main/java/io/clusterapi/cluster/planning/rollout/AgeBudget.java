@@ -50,7 +50,8 @@ final class AgeBudget {
       round.wakeAt(nextPlace);
     }
     return Optional.of(
-        "waits because half of the Clusters have begun to replace old Machines within %d hours"
+        ("waits because at most half of the RolloutPolicy's Clusters can begin to replace old"
+                + " Machines within %d hours, and that limit has been reached")
             .formatted(period.toHours()));
   }
 

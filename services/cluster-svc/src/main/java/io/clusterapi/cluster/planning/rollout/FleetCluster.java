@@ -53,7 +53,8 @@ public record FleetCluster(
       return Optional.empty();
     }
     if (!local && !member.message.isEmpty()) {
-      member.message = "has a pre-flight finding: see its UpgradeCheck";
+      member.message =
+          "has a problem that a pre-flight check found: see the Cluster's UpgradeCheck";
     }
     List<Condition> conditions = Conditions.read(cluster);
     Map<String, String> gates = new LinkedHashMap<>(request.gates());
@@ -92,7 +93,8 @@ public record FleetCluster(
       return PAUSED;
     }
     if (hasTopologyFailed(conditions)) {
-      return "cannot be planned: see its condition " + TopologyStep.CONDITION;
+      return "has a topology that cannot be reconciled: see the Cluster's condition "
+          + TopologyStep.CONDITION;
     }
     return Conditions.get(conditions, TopologyStep.CONDITION)
         .filter(topology -> !generation.equals(topology.getObservedGeneration()))

@@ -57,7 +57,9 @@ final class FleetStatus {
     if (!isRunning() && stages.stream().anyMatch(StageRound::hasPending)) {
       status.startedAt = now.toString();
       status.finishedAt = null;
-      round.note(StageReason.RolloutStarted, "a change that replaces Machines is pending");
+      round.note(
+          StageReason.RolloutStarted,
+          "a rollout has started, because a Cluster has a pending change that replaces Machines");
     }
   }
 
@@ -109,7 +111,8 @@ final class FleetStatus {
       return;
     }
     String message =
-        "spec.gates names the condition %s, which no selected Cluster has. The usual gate is Available"
+        ("spec.gates lists the condition %s, which no selected Cluster has."
+                + " List a condition that the Clusters report, such as Available")
             .formatted(missing.get(0).get());
     status.conditions =
         Conditions.set(
@@ -150,7 +153,7 @@ final class FleetStatus {
             cluster ->
                 Progress.reconciling(
                     StageReason.Enrolling.name(),
-                    round.name(cluster) + " is not under the policy's control yet"));
+                    round.name(cluster) + " is not controlled by this RolloutPolicy yet"));
   }
 
   private Progress judge(Optional<StageRound> current, List<Problem> failures, boolean stopped) {
@@ -164,7 +167,7 @@ final class FleetStatus {
                   !this.failures.isEmpty()
                       ? "Revert or correct the edit"
                       : Rollouts.pinsImages(policy.getSpec())
-                          ? "Fix the cause, add a bad image to spec.images.skip"
+                          ? "Fix the cause (if the image is faulty, add it to spec.images.skip)"
                           : "Fix the cause"));
     }
     if (current.isEmpty()) {

@@ -256,15 +256,15 @@ final class PermitStep {
     if (member.named != null && !member.stages.containsKey(member.named)) {
       return waitFor(
           StageReason.PolicyNotFound,
-          ("waits for RolloutPolicy %s, which the annotation %s names: create it, give it a"
-                  + " stage that selects this Cluster, and allow this namespace in it")
+          ("waits for RolloutPolicy %s, which the Cluster's annotation %s refers to: make sure that"
+                  + " this policy exists, has a stage that selects this Cluster, and allows the Cluster's namespace")
               .formatted(member.named, Rollouts.POLICY));
     }
     return member.stages.size() > 1
         ? waitFor(
             StageReason.PolicyConflict,
-            "waits because several RolloutPolicies select the Cluster: change their"
-                + " selectors or its labels")
+            "waits because several RolloutPolicies select the Cluster: change their selectors or the"
+                + " Cluster's labels so that only one selects it")
         : Optional.empty();
   }
 

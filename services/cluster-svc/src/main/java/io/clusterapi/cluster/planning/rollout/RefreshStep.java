@@ -338,7 +338,7 @@ final class RefreshStep {
 
   private String describeCause() {
     if (state.wanted.isEmpty()) {
-      return "for their age (maxMachineAge)";
+      return "because of their age (maxMachineAge)";
     }
     String names = FleetCluster.shorten(String.join(", ", new TreeSet<>(state.wanted.values())));
     return "to boot image " + names + (state.reverting ? " instead of a skipped image" : "");

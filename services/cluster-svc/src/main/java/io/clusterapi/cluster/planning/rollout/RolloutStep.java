@@ -80,8 +80,10 @@ public final class RolloutStep {
           new Note(
               ClusterReason.RolloutRulesChanged,
               governed
-                  ? "a RolloutPolicy, MaintenanceWindow or WorkloadCheck decides when its Machines are replaced"
-                  : "no RolloutPolicy, MaintenanceWindow or WorkloadCheck selects it any more"));
+                  ? "a RolloutPolicy, MaintenanceWindow or WorkloadCheck now decides when the Cluster's"
+                      + " Machines are replaced"
+                  : "no RolloutPolicy, MaintenanceWindow or WorkloadCheck selects the Cluster any more, so"
+                      + " they no longer delay the rollout of its changes"));
     }
     RolloutAnnotations.write(cluster, RolloutAnnotations.STATE, governed ? before : null);
   }
@@ -246,7 +248,7 @@ public final class RolloutStep {
       plan.because(
           Note.of(
               ClusterReason.RolloutCompleted,
-              "Change %s has no Machine to replace for now",
+              "Change %s (a credential rotation) currently has no Machines to replace",
               before.change().id()));
     }
     if (state.waiting() != null) {
@@ -267,7 +269,7 @@ public final class RolloutStep {
                   ClusterReason.RolloutCompleted, "Change %s is complete", before.change().id())
               : Note.of(
                   ClusterReason.RolloutWithdrawn,
-                  "Change %s has no Machine left to replace",
+                  "Change %s is no longer waiting to roll out, because it has no Machine left to replace",
                   before.change().id()));
     }
   }
@@ -277,7 +279,8 @@ public final class RolloutStep {
       return "Change %s rotates credentials".formatted(change.id());
     }
     if (change.machines() == 0) {
-      return "Change %s is under way, and replaces no Machine".formatted(change.id());
+      return "Change %s is under way, and does not need to replace any Machine"
+          .formatted(change.id());
     }
     return "Change %s %s %d Machines"
         .formatted(

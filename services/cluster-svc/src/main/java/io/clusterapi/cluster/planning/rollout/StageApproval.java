@@ -125,7 +125,7 @@ final class StageApproval {
         + (asksForRotation()
             ? ", which rotates credentials"
             : asking.get(0).member().refreshing
-                ? ", which replaces Machines for their age or image"
+                ? ", which replaces Machines because of their age or image"
                 : missedCorrection
                     .map(
                         cluster ->

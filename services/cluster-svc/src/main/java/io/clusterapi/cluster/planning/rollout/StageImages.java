@@ -329,38 +329,47 @@ final class StageImages {
 
     private String describe(Optional<Lookup> source, Optional<Instant> soaking) {
       if (clients.isEmpty()) {
-        return "No Cluster of the stage uses this lookup";
+        return "No Cluster in this stage uses this image lookup to find its machine image";
       }
       if (initial == null) {
         return source
             .map(
                 found ->
-                    "New Machines wait until stage %s is healthy with an image that is not skipped"
+                    "New Machines wait until stage %s is healthy with an image that is not listed in spec.images.skip"
                         .formatted(found.stageName()))
-            .orElse("New Machines wait for an image that is not skipped and has not failed");
+            .orElse(
+                "New Machines cannot be created until an image is available that has not failed in any"
+                    + " Cluster and is not listed in spec.images.skip");
       }
       if (hold) {
-        return "spec.images.hold keeps newer images back";
+        return "Newer images are not rolled out, because spec.images.hold is set";
       }
       if (target == null) {
         return source
-            .map(found -> "Waiting until stage %s has proved an image".formatted(found.stageName()))
+            .map(
+                found ->
+                    "Waiting until stage %s has run an image and stayed healthy for that stage's soak time"
+                        .formatted(found.stageName()))
             .orElse(
                 earlier.isEmpty()
-                    ? "No image exists for all Clusters of the stage"
-                    : "No earlier stage uses this lookup, so its image is not updated: add such a Cluster to an earlier stage");
+                    ? "No image is available to all Clusters in this stage"
+                    : "This stage gets no newer image, because images must be tested in an earlier stage, and"
+                        + " no earlier stage uses the same image lookup: add a Cluster with the same image lookup"
+                        + " to an earlier stage");
       }
       if (failed.contains(target)) {
-        return "A Cluster has failed with image %s: wait for the next image, or add it to spec.images.skip"
+        return ("A Cluster has failed with image %s: wait for the next image, or add the failed image to"
+                + " spec.images.skip")
             .formatted(target);
       }
       if (proved.contains(target)) {
         return source.filter(found -> found.users.isEmpty()).isPresent()
-            ? "No earlier stage uses this lookup any more, so its image is not updated"
-            : "The stage has proved image " + target;
+            ? "This stage gets no newer image, because images must be tested in an earlier stage, and"
+                + " no earlier stage uses the same image lookup any more"
+            : "The stage has stayed healthy for its soak time with image " + target;
       }
       return soaking
-          .map(end -> "The stage must stay healthy until " + end)
+          .map(end -> "For the image to count as tested, the stage must stay healthy until " + end)
           .orElse("Waiting until all Clusters of the stage are healthy with image " + target);
     }
 

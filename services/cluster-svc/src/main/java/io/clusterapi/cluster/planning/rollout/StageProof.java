@@ -101,7 +101,7 @@ final class StageProof {
     Instant due = later.pendingSince.plus(soak);
     return round.hasCome(due)
         ? Optional.empty()
-        : waitUntil("has had time to receive the same edit, at " + due);
+        : waitUntil("has had time to receive the same edit (this wait ends at " + due + ")");
   }
 
   private Optional<String> waitUntil(String what) {

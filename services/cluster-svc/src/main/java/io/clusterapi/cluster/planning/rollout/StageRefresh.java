@@ -149,8 +149,10 @@ final class StageRefresh {
             member.turn(),
             stage.spec().name,
             mayCure(member)
-                ? "the image may fix the failure"
-                : member.isForAge() ? "its Machines are old" : "it gets another image");
+                ? "the Cluster has failed, and the new image may fix the failure"
+                : member.isForAge()
+                    ? "the Cluster's Machines are due for replacement because of the policy's maxMachineAge"
+                    : "its machine image changes");
         active += 1 - own;
         if (member.isForAge() && member.turn().isNew()) {
           budget.take();
@@ -201,13 +203,14 @@ final class StageRefresh {
       return Optional.of(cluster.obstacle());
     }
     if (!stage.isEnrolled(cluster)) {
-      return Optional.of("is joining the stage");
+      return Optional.of("is still being added to the stage");
     }
     boolean overtakes = stage.hasFailed(cluster) && !round.isStarting(cluster) && mayCure(member);
     if (cluster.member().rotating
         || (round.isActive(cluster) && !overtakes)
         || (cluster.member().begun != null && !isUrgent(member))) {
-      return Optional.of("waits for the end of change " + cluster.member().change);
+      return Optional.of(
+          "waits until change " + cluster.member().change + " has finished rolling out");
     }
     return PermitStep.findConflict(cluster.member())
         .map(RolloutWait::message)
@@ -215,7 +218,7 @@ final class StageRefresh {
             () ->
                 Optional.ofNullable(member.turn().member().opensAt)
                     .filter(time -> !round.hasCome(time))
-                    .map(time -> "waits for its maintenance window, at " + time));
+                    .map(time -> "waits for its maintenance window, which opens at " + time));
   }
 
   /**
@@ -266,7 +269,7 @@ final class StageRefresh {
           ahead.add(
               new Ahead(
                   member.state().requestedAt,
-                  "waits until stage %s has stayed healthy, at %s".formatted(name, end)));
+                  "waits for stage %s, which must stay healthy until %s".formatted(name, end)));
         }
       }
     }
@@ -378,9 +381,9 @@ final class StageRefresh {
   private String describeRolling(Member member) {
     String name = round.name(member.cluster());
     return member.turn().isPending()
-        ? "%s replaces its Machines for their %s"
+        ? "%s is replacing its Machines because of their %s"
             .formatted(name, member.isForAge() ? "age" : "image")
-        : "%s has replaced its Machines, and waits for a health gate: %s"
+        : "%s has replaced its Machines, but does not count as healthy yet, and waits for a health gate: %s"
             .formatted(name, member.cluster().failedGate());
   }
 

@@ -148,7 +148,8 @@ final class StageRound {
     if (status.clusters == 0) {
       show(
           Phase.Empty,
-          "selects no Cluster, and later stages wait for it: label one, or remove the stage");
+          "selects no Cluster, and blocks the later stages: label a Cluster so that the stage"
+              + " selects it, or remove the stage");
       stall = Optional.of(StageReason.StageEmpty);
     } else if (status.failed > 0 && (around.stopped() || status.failed == clusters.size())) {
       show(Phase.Failed, describe(failures.values().iterator().next()));
@@ -168,10 +169,10 @@ final class StageRound {
         .findFirst()
         .map(
             cluster ->
-                "%s has rolled out its change, and waits for a health gate: %s"
+                "%s has rolled out its change, but does not count as healthy yet, and waits for a health gate: %s"
                     .formatted(round.name(cluster), cluster.failedGate()))
         .orElse(
-            "%d of %d Clusters are up to date, at most %d change at once"
+            "%d of %d Clusters are up to date; at most %d can roll out at the same time"
                 .formatted(status.upToDate, clusters.size(), status.limit));
   }
 
@@ -204,8 +205,10 @@ final class StageRound {
             cluster,
             spec.name,
             mayCure(cluster)
-                ? "the change may fix the failure"
-                : round.isReleased(cluster) ? "it was released" : "it is its turn");
+                ? "the change may fix the Cluster's failure"
+                : round.isReleased(cluster)
+                    ? "it was released manually"
+                    : "the Cluster is next in the rollout order");
         active += 1 - own;
         reserved -= damaged && !hasFailed(cluster) ? 1 : 0;
       }
@@ -226,7 +229,8 @@ final class StageRound {
         cluster.member().rotating
             || (cluster.isNew() && (round.isReleased(cluster) || round.hasRefreshFailed(cluster)));
     return round.isRefreshing(cluster) && !overtakes
-        ? Optional.of("waits until its Machines are replaced for their age or image")
+        ? Optional.of(
+            "waits until an ongoing replacement of its Machines (for their age or a new image) has finished")
         : Optional.empty();
   }
 
@@ -256,7 +260,11 @@ final class StageRound {
     return earlier.stream()
         .filter(stage -> stage.rotates || !round.hasCome(gathered))
         .findFirst()
-        .map(stage -> "waits for the credential rotations of stage " + stage.spec.name);
+        .map(
+            stage ->
+                "waits until the credential rotations in stage "
+                    + stage.spec.name
+                    + " have finished");
   }
 
   /** Why a Cluster could not use a permit. */
@@ -268,7 +276,7 @@ final class StageRound {
             () ->
                 Optional.ofNullable(cluster.member().opensAt)
                     .filter(time -> !round.hasCome(time))
-                    .map(time -> "waits for its maintenance window, at " + time));
+                    .map(time -> "waits for its maintenance window, which opens at " + time));
   }
 
   private Optional<String> findObstacle(FleetCluster cluster) {
@@ -278,7 +286,9 @@ final class StageRound {
         : !cluster.obstacle().isEmpty()) {
       return Optional.of(cluster.obstacle());
     }
-    return isEnrolled(cluster) ? Optional.empty() : Optional.of("is joining the stage");
+    return isEnrolled(cluster)
+        ? Optional.empty()
+        : Optional.of("is still being added to the stage");
   }
 
   private static Optional<Note> findFinding(FleetCluster cluster) {
@@ -295,7 +305,7 @@ final class StageRound {
     } else if (onlyEdits && around.blocker().isPresent()) {
       show(Phase.Waiting, "waits for stage " + around.blocker().get());
     } else if (onlyEdits && around.stopped()) {
-      show(Phase.Waiting, "waits because a later stage has failed");
+      show(Phase.Waiting, "waits because a later stage has failed, which stops the rollout");
     } else if (findings.size() == status.held) {
       show(Phase.Waiting, describe(findings.get(0)));
       stall = Optional.of(StageReason.valueOf(findings.get(0).reason));

@@ -97,7 +97,7 @@ record ClassDiscovery(String problem, Optional<List<StatusVariable>> variables) 
       }
       if (byName.size() > MAX_VARIABLES) {
         return failed(
-            calls.get(i), "the class would have more than " + MAX_VARIABLES + " variables");
+            calls.get(i), "the ClusterClass would have more than " + MAX_VARIABLES + " variables");
       }
     }
     String conflict =
@@ -106,7 +106,7 @@ record ClassDiscovery(String problem, Optional<List<StatusVariable>> variables) 
             .findFirst()
             .map(
                 variable ->
-                    "the variable %s has different definitions from %s"
+                    "the variable %s is defined differently by %s"
                         .formatted(
                             variable.name,
                             variable.definitions.stream()

@@ -96,7 +96,9 @@ public final class LifecycleHooks {
     Optional<String> obstacle =
         hook == Hook.BeforeClusterUpgrade && !pending.holds().isEmpty()
             ? Optional.of(
-                "the annotation " + pending.holds().get(0) + " is set; remove it to upgrade")
+                "the Cluster's annotation "
+                    + pending.holds().get(0)
+                    + " blocks the upgrade; remove it to continue")
             : registry.unknown();
     if (obstacle.isPresent()) {
       rounds.stop();

@@ -228,7 +228,7 @@ public final class TopologyStep {
         ? Optional.of(
             "ClusterClass "
                 + clusterClass.get().getMetadata().getName()
-                + " was changed while it is paused")
+                + " is paused, and has changes that are not in effect yet")
         : ClassVariables.findObstacle(clusterClass.get());
   }
 
@@ -284,7 +284,8 @@ public final class TopologyStep {
       plan.because(
           Note.of(
               ClusterReason.TopologyChanged,
-              "removed the default values of %s, which the class no longer defines",
+              "removed the default values of the variables %s from the Cluster, because the"
+                  + " ClusterClass no longer defines these variables",
               String.join(", ", removed)));
     }
   }

@@ -167,7 +167,8 @@ public final class WorkloadPublisher implements ClusterPlanner {
       return link.message();
     }
     return link.etcdInDoubt()
-        ? "the API server answers, but the Lease kube-controller-manager is not being renewed"
+        ? "the API server answers, but the Lease kube-controller-manager is not being renewed, so"
+            + " etcd may be unavailable"
         : "the API server answers";
   }
 
@@ -197,7 +198,7 @@ public final class WorkloadPublisher implements ClusterPlanner {
     info.putIfAbsent("kubeProxyVersion", "");
     return NodeObserved.newBuilder()
         .setMeta(meta(cluster, "Node", node.name(), node.uid(), node.createdAt(), node.labels()))
-        .setActs(acts(ClusterReason.NodeSeen, "the workload cluster reports the Node"))
+        .setActs(acts(ClusterReason.NodeSeen, "the Node was observed in the workload cluster"))
         .setProviderId(node.providerId())
         .setReady(status(node.ready().status()))
         .setReadyReason(node.ready().reason())

@@ -344,7 +344,7 @@ class HelmReleaseTest extends HelmReleaseFixture {
     protect();
     assertThat(preview("net", "other"))
         .containsExactly(
-            "Release ns/net of HelmChartProxy net stays installed, because the Cluster is protected.");
+            "Release ns/net of HelmChartProxy net stays installed, because the Cluster has deletion protection.");
     assertThat(preview("next", ""))
         .containsExactly("Helm upgrades release ns/net of HelmChartProxy next.");
   }

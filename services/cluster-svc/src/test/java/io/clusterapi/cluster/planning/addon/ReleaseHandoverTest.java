@@ -243,7 +243,7 @@ class ReleaseHandoverTest extends HelmReleaseFixture {
     protect();
     assertThat(preview(copy("next", SAME_RELEASE.andThen(OTHER_CHART))))
         .containsExactly(
-            "Release ns/net of HelmChartProxy net stays installed, because the Cluster is protected.");
+            "Release ns/net of HelmChartProxy net stays installed, because the Cluster has deletion protection.");
   }
 
   private static Consumer<HelmChartProxy> selecting(String label) {

@@ -71,8 +71,8 @@ class FindingsTest {
     assertThat(apis(0)).startsWith("Passed apis: 2 API servers");
     assertThat(apis(0, api(33, 1, false))).startsWith("Warning");
     assertThat(apis(0, api(32, 1, false)))
-        .startsWith("Failed apis: API x/v1beta3 things: v1.32 removes it")
-        .contains("at second. Update");
+        .startsWith("Failed apis: API x/v1beta3 things: Kubernetes v1.32 removes this API")
+        .contains("servers: second. Update");
   }
 
   @ParameterizedTest
@@ -81,7 +81,7 @@ class FindingsTest {
       textBlock =
           """
     controllerManager: {extraArgs: [{name: concurrent-service-syncs}]} | Failed.*controller manager has no such flag.*
-    scheduler: {extraArgs: [{name: feature-gates, value: "A=true, SidecarContainers=true"}]} | Failed.*has SidecarContainers,.*
+    scheduler: {extraArgs: [{name: feature-gates, value: "A=true, SidecarContainers=true"}]} | Failed.*uses SidecarContainers,.*
     apiServer: {extraArgs: [{name: feature-gates, value: SidecarContainersToo=true}]} | ''
     etcd: {local: {extraArgs: [{name: experimental-x}]}} | Failed.*etcd has no such flag.*
     etcd: {local: {imageTag: 3.7.0-0, extraArgs: [{name: experimental-x}]}} | Failed.*
@@ -134,7 +134,9 @@ class FindingsTest {
     assertThat(apis(60, api(32, 2, false))).startsWith("Failed");
     assertThat(apis(120, api(32, 2, true))).startsWith("Failed");
     assertThat(apis(179, api(32, 2, false))).startsWith("Failed");
-    assertThat(apis(180, api(32, 2, false))).startsWith("Warning").contains("not since");
+    assertThat(apis(180, api(32, 2, false)))
+        .startsWith("Warning")
+        .contains("has not been requested since");
     assertThat(apis(181, api(32, 3, false))).startsWith("Failed");
   }
 
@@ -154,7 +156,7 @@ class FindingsTest {
   @ParameterizedTest
   @CsvSource({
     "v1.32.1, v1.29.0-eks-1, '', Passed",
-    "v1.32.1, v1.28.9, '', Failed skew: Node n: Its version v1.28.9 would be 4",
+    "v1.32.1, v1.28.9, '', Failed skew: Node n: The kubelet version v1.28.9 would be 4",
     "v1.32.1, v1.33.0, '', is newer than",
     "v1.32.1, v1.28.9, md-x7k2q, Upgrade MachineDeployment md first",
     "v1.32.1 v1.33.0, v1.29.0, md-x7k2q, Passed",
@@ -301,7 +303,7 @@ class FindingsTest {
     assertThat(answer(field.failed(Subjects.IMAGE, "None", "Build it")))
         .contains(
             "Failed image: AWSMachineTemplate t, ami: None. Build it",
-            "KubeadmControlPlane cp: It is upgraded to v1.32.1, but keeps the image ami-old",
+            "KubeadmControlPlane cp: The Machines will be upgraded to v1.32.1, but their template still uses the image ami-old",
             "an image for lost");
   }
 

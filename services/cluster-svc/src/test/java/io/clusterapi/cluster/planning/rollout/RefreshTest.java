@@ -57,7 +57,7 @@ class RefreshTest {
     fleet.pass(DAY.multipliedBy(10));
     assertThat(replaced()).isEmpty();
     assertThat(standing("c1").describeChange())
-        .isEqualTo("a replacement of 2 machines for their age (maxMachineAge)");
+        .isEqualTo("a replacement of 2 machines because of their age (maxMachineAge)");
 
     fleet.annotate(RolloutControls.PAUSED, "false");
     fleet.pass(DAY.multipliedBy(7));

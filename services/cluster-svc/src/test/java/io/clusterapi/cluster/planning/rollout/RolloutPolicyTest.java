@@ -294,7 +294,7 @@ class RolloutPolicyTest {
     fleet.want("v2");
     assertThat(fleet.touched()).containsExactly("a2");
     assertThat(fleet.progress().message())
-        .endsWith("a1 waits for its maintenance window, at 2026-01-02T12:00:00Z");
+        .endsWith("a1 waits for its maintenance window, which opens at 2026-01-02T12:00:00Z");
 
     fleet.pass(DAY);
     assertThat(fleet.running("v2")).hasSize(2);

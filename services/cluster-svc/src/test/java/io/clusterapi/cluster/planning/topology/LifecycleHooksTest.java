@@ -85,7 +85,7 @@ class LifecycleHooksTest {
     assertThat(create("")).isEmpty();
 
     assertThat(world.message("TopologyReconciled"))
-        .contains("ExtensionConfig a cannot be matched until the labels");
+        .contains("cannot determine whether ExtensionConfig a applies until the labels");
   }
 
   @Test
@@ -137,7 +137,9 @@ class LifecycleHooksTest {
 
     assertThat(wait.orElseThrow().message())
         .isEqualTo(
-            "BeforeClusterUpgrade: the annotation " + hold + " is set; remove it to upgrade");
+            "BeforeClusterUpgrade: the Cluster's annotation "
+                + hold
+                + " blocks the upgrade; remove it to continue");
   }
 
   @Test

@@ -44,7 +44,9 @@ class GenerateTokenKey implements OperationHandler {
               if (!found.isEmpty()) {
                 throw OperationFailure.terminal(
                     "CertificatesUnusable",
-                    "Secret " + name + " exists, but is not this KubeadmConfig's key; delete it");
+                    "Secret "
+                        + name
+                        + " exists, but does not contain this KubeadmConfig's key for bootstrap tokens; delete the Secret");
               }
               byte[] key = new byte[KEY_BYTES];
               keys.random().nextBytes(key);

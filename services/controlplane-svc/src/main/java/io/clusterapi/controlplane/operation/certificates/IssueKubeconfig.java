@@ -36,7 +36,8 @@ class IssueKubeconfig extends KeyOperation {
           stored
               .certificates()
               .get(CertificatePurpose.CLUSTER_CA)
-              .orElseThrow(() -> new PkiException("tls.crt: the Secret does not exist"));
+              .orElseThrow(
+                  () -> new PkiException("tls.crt: the Secret of the cluster's CA does not exist"));
       String kubeconfig =
           AdminKubeconfig.create(
               request.cluster(),

@@ -38,7 +38,7 @@ public class Keys implements KeySource {
       MeterRegistry metrics) {
     this.pool = new KeyPool(size, random);
     Gauge.builder("capi.pki.keys.ready", pool::available)
-        .description("RSA key pairs generated in advance")
+        .description("Number of pre-generated RSA key pairs that are ready for use")
         .register(metrics);
   }
 

@@ -22,7 +22,8 @@ public record Request(JsonNode json) {
     try {
       return new Request(Mapper.json().readTree(request));
     } catch (JsonProcessingException e) {
-      throw OperationFailure.terminal("BadRequest", "the operation's request cannot be read");
+      throw OperationFailure.terminal(
+          "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }
   }
 

@@ -51,7 +51,7 @@ class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
                 controlPlane -> {
                   if (controlPlane.getMetadata().getGeneration() != request.generation()) {
                     throw UpdaterClient.failure(
-                        "the control plane changed during the in-place update check");
+                        "the KubeadmControlPlane was edited while its Machine was being checked for an in-place update");
                   }
                 })
             .chain(
@@ -101,7 +101,8 @@ class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
                 .map(desired -> new HostChange(host, desired, obstacle));
     if (!template.kind.equals(host.path("kind").asText() + "Template")) {
       return replacement.apply(
-          "the Machine's infrastructure kind differs from the control plane's template");
+          "the control plane's infrastructure template is for a different kind of infrastructure"
+              + " machine than this Machine has");
     }
     return Uni.combine()
         .all()

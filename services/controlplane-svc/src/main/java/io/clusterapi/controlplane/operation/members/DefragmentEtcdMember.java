@@ -53,7 +53,8 @@ class DefragmentEtcdMember implements OperationHandler {
     EtcdView view = etcd.view(nodes);
     if (view.alarms().stream().anyMatch(alarm -> !alarm.type().equals(EtcdView.Alarm.NOSPACE))) {
       throw OperationFailure.terminal(
-          "EtcdCorrupt", "etcd reports alarm CORRUPT. Replace that member, or restore a snapshot");
+          "EtcdCorrupt",
+          "etcd reports alarm CORRUPT. Replace the corrupt member, or restore a snapshot");
     }
     if (!request.json().path("forAlarm").asBoolean()) {
       requireAllInSync(etcd, view);
@@ -92,10 +93,9 @@ class DefragmentEtcdMember implements OperationHandler {
       if (size >= quota * FULL) {
         throw OperationFailure.terminal(
             "EtcdFull",
-            ("etcd member %s still has %d MiB after its defragmentation, and its quota is %d MiB. "
-                    + "Delete keys with etcdctl, or raise quota-backend-bytes both on the"
-                    + " instances and in "
-                    + "spec.kubeadmConfigSpec.clusterConfiguration.etcd.local.extraArgs")
+            ("etcd member %s still uses %d MiB after its defragmentation, and its quota is %d MiB."
+                    + " Delete keys with etcdctl, or raise quota-backend-bytes both on the running control"
+                    + " plane instances and in spec.kubeadmConfigSpec.clusterConfiguration.etcd.local.extraArgs")
                 .formatted(member.getKey(), size >> 20, quota >> 20));
       }
     }

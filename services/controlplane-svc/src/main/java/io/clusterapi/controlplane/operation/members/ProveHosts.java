@@ -66,8 +66,8 @@ class ProveHosts implements HostAdopter {
           .examine(host -> AdoptedMembers.chooseTemplate(host, snapshot));
     } catch (OperationFailure failure) {
       return adoption.refuseAll(
-          ("cannot connect to the cluster with the backup's credentials (%s). If they were"
-                  + " rotated, use a newer backup")
+          ("cannot connect to the cluster with the backup's credentials (%s)."
+                  + " If the credentials were rotated after the backup, use a newer backup")
               .formatted(TextRedaction.redact(failure.getMessage())));
     } catch (Refused refusal) {
       return adoption.refuseAll(refusal.getMessage());
@@ -149,8 +149,8 @@ class ProveHosts implements HostAdopter {
       Visit visit, CertificatePurpose purpose, Predicate<Credentials> isCurrent) {
     if (!isCurrent.test(visit.credentials(purpose))) {
       throw new Refused(
-          ("the cluster uses a key that is not in Secret %s. Use a backup taken after the"
-                  + " credential rotation")
+          ("the cluster uses a key that is not in the restored Secret %s."
+                  + " Use a backup taken after the cluster's last credential rotation")
               .formatted(purpose.secretName(visit.request().cluster())));
     }
   }

@@ -79,7 +79,7 @@ class RemoveEtcdMember implements OperationHandler {
                   () ->
                       OperationFailure.transientProblem(
                           "EtcdQuorumAtRisk",
-                          "no healthy member can take over from " + name,
+                          "no healthy etcd member can take over leadership from " + name,
                           null));
       handOver(etcd, nodes, successor);
     }

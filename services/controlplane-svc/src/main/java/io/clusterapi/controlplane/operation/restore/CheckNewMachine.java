@@ -49,6 +49,9 @@ class CheckNewMachine implements OperationHandler {
     return attempt.attempt() < TRIES
         ? OperationFailure.transientProblem(problem.reason(), problem.message(), null)
         : OperationFailure.terminal(
-            problem.reason(), problem.message() + ". Retry the restore when it responds" + WAIVER);
+            problem.reason(),
+            problem.message()
+                + ". The check could not be completed; fix the cause, and retry the restore"
+                + WAIVER);
   }
 }

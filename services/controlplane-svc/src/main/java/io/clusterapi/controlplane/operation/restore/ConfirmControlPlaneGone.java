@@ -44,6 +44,9 @@ class ConfirmControlPlaneGone implements OperationHandler {
       found = failure.getMessage();
     }
     throw OperationFailure.transientProblem(
-        "OldMemberAlive", found + "; shut down its instance, which no Machine manages", null);
+        "OldMemberAlive",
+        found
+            + "; find and shut down the instance that runs this API server, because no Machine manages it",
+        null);
   }
 }

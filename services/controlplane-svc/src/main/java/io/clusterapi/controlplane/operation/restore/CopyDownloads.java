@@ -65,7 +65,8 @@ class CopyDownloads {
         || !"http".equals(address.getScheme())
         || address.getPort() < 0) {
       throw new IllegalArgumentException(
-          "capi.restore.url must be http://HOST:PORT, or any URL if capi.restore.listen is HOST:PORT");
+          "capi.restore.url must have the form http://HOST:PORT."
+              + " To use another form of URL, also set capi.restore.listen to HOST:PORT");
     }
     limit(
             vertx
@@ -87,8 +88,8 @@ class CopyDownloads {
                     "DownloadsOff",
                     "SnapshotStore "
                         + store
-                        + " is a folder store, which nodes cannot download from; ask an"
-                        + " administrator to set capi.restore.url"));
+                        + " uses spec.folder, so nodes cannot download from it without the setting"
+                        + " capi.restore.url; ask an administrator to set it"));
   }
 
   private void answer(HttpServerRequest request) {
@@ -119,7 +120,8 @@ class CopyDownloads {
   /** A folder's file stays open after its store is closed. */
   private static InputStream open(SnapshotArchive archive, String name) throws IOException {
     if (archive.presignTemporary(name, Instant.EPOCH, Restores.COPY_LIFE).isPresent()) {
-      throw new NoSuchFileException("copy to serve, since S3 serves its own");
+      throw new NoSuchFileException(
+          "temporary copy for controlplane-svc to serve, because nodes download the copy directly from S3");
     }
     return archive.openTemporary(name);
   }

@@ -86,7 +86,8 @@ class CopySnapshot implements OperationHandler {
             e ->
                 OperationFailure.terminal(
                     "CertificatesUnusable",
-                    e.getMessage() + "; delete the Secret to restore it from the snapshot"))
+                    e.getMessage()
+                        + "; delete the Secret so that it is restored from the snapshot"))
         .flatMap(
             existing ->
                 stores.with(
@@ -139,8 +140,8 @@ class CopySnapshot implements OperationHandler {
         && Files.readString(hostAuthority).contains(authority.strip())) {
       throw OperationFailure.terminal(
           "ManagesItself",
-          "spec.clusterName: this management plane runs in that Cluster; move the Cluster"
-              + " to another management plane first");
+          "spec.clusterName: this management plane runs in the Cluster that you want to restore;"
+              + " move the Cluster to another management plane first");
     }
   }
 

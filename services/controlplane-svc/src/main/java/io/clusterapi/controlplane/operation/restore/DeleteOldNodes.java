@@ -47,7 +47,8 @@ class DeleteOldNodes implements OperationHandler {
     if (!identity.equals(request.text("kubeSystemUID"))) {
       throw OperationFailure.terminal(
           "WrongData",
-          "The API server does not serve the snapshot: its namespace kube-system has the UID "
+          "The API server is not running on the snapshot's data: its namespace kube-system has a"
+              + " different UID, "
               + identity
               + "; check the new Machine's boot log");
     }
@@ -56,7 +57,7 @@ class DeleteOldNodes implements OperationHandler {
     Set<String> alive = restored.listHeardAfter(request.json().path("revision").asLong());
     if (nodes.stream().noneMatch(node -> node.controlPlane() && alive.contains(node.name()))) {
       throw OperationFailure.transientProblem(
-          "NodeMissing", "its kubelet has not reported yet", null);
+          "NodeMissing", "the Machine's kubelet has not reported to the API server yet", null);
     }
     if (request.json().path("rotated").asBoolean()) {
       // The snapshot may list authorities that were retired since.
@@ -93,7 +94,7 @@ class DeleteOldNodes implements OperationHandler {
         throw e;
       }
       throw OperationFailure.transientProblem(
-          Restores.API_SILENT, "its API server does not answer yet", e);
+          Restores.API_SILENT, "the Machine's API server does not answer yet", e);
     }
   }
 }

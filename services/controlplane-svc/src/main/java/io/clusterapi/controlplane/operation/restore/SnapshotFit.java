@@ -27,8 +27,8 @@ final class SnapshotFit {
     if (ahead < 0 || ahead > 1) {
       throw refusal(
           "VersionMismatch",
-          ("is from Kubernetes %s, but the control plane has %s; choose a snapshot from the"
-                  + " same or the previous minor version%s")
+          ("is from Kubernetes %s, but the control plane has %s; choose a snapshot from the control"
+                  + " plane's minor version or the one before%s")
               .formatted(
                   source.kubernetesVersion(),
                   version,
@@ -37,7 +37,8 @@ final class SnapshotFit {
     if (Versions.of(source.etcdVersion()).isLowerThan(OLDEST_ETCD)) {
       throw refusal(
           "VersionMismatch",
-          "is from etcd %s, but a restore needs %s or newer; decrypt it and restore it manually"
+          ("is from etcd %s, but an EtcdRestore needs etcd %s or newer; decrypt the snapshot and"
+                  + " restore it manually")
               .formatted(source.etcdVersion(), OLDEST_ETCD));
     }
   }
@@ -46,16 +47,16 @@ final class SnapshotFit {
     if (isRecovery(request) && !owner.equals(request.text("originalClusterUID"))) {
       throw refusal(
           "ForeignSnapshot",
-          ("is from the Cluster with UID %s, but spec.originalClusterUID names another;"
-                  + " correct one of them")
+          ("is from the Cluster with UID %s, but spec.originalClusterUID is a different UID;"
+                  + " correct that field, or choose another snapshot")
               .formatted(owner));
     }
     if (!isRecovery(request) && !owner.equals(request.text("clusterUID"))) {
       throw refusal(
           "ForeignSnapshot",
-          ("is from another Cluster; choose one from this Cluster. If that Cluster is"
-                  + " lost and this one should"
-                  + " take its place, set spec.originalClusterUID (--original-uid %s)")
+          ("is from another Cluster; choose a snapshot of this Cluster."
+                  + " If the other Cluster is lost and this Cluster should replace it, set"
+                  + " spec.originalClusterUID (--original-uid %s)")
               .formatted(owner));
     }
   }

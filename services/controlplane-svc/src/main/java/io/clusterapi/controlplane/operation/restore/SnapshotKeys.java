@@ -35,11 +35,13 @@ record SnapshotKeys(Request request, ClusterCertificates existing, SnapshotManif
         throw SnapshotFit.refusal(
             "AuthoritiesDiffer",
             SnapshotFit.isRecovery(request)
-                ? ("has a different key than Secret %s, which you supplied or are rotating;"
-                        + " delete your Secret, or finish the rotation")
+                ? ("contains a different key than Secret %s, and the restore cannot overwrite that Secret."
+                        + " If you supplied that Secret, delete it."
+                        + " If a credential rotation is changing the Secret, finish the rotation")
                     .formatted(secret)
-                : ("has a different key than Secret %s; choose a newer snapshot, or delete"
-                        + " that Secret if it is wrong")
+                : ("has a different key than Secret %s; choose a newer snapshot."
+                        + " If the key in that Secret is the wrong one, delete the Secret, so that it is restored"
+                        + " from the snapshot")
                     .formatted(secret));
       }
     }
@@ -59,10 +61,10 @@ record SnapshotKeys(Request request, ClusterCertificates existing, SnapshotManif
         && !request.json().path("allowRetiredKeys").asBoolean()) {
       throw SnapshotFit.refusal(
           "RetiredKey",
-          ("would restore the missing Secret %s with a key that a rotation has retired;"
-                  + " put that Secret back, or choose"
-                  + " a snapshot from after the rotation. With spec.allowRetiredKeys (--allow-retired-keys),"
-                  + " retired credentials work again, and you must replace the workers")
+          ("would restore the missing Secret %s with a key that a credential rotation has retired;"
+                  + " recreate that Secret with its current key, or choose a snapshot from after the rotation."
+                  + " To restore the retired key anyway, set spec.allowRetiredKeys (--allow-retired-keys);"
+                  + " the retired credentials then work again, and you must replace the workers")
               .formatted(purpose.secretName(manifest.cluster())));
     }
   }

@@ -100,8 +100,8 @@ class SucceedOriginal implements OperationHandler {
     for (String endpoint : listEndpoints(request, source)) {
       if ((takesKeys || !isOwn(endpoint, authority, own)) && probe.answers(endpoint, authority)) {
         String message =
-            ("spec.originalClusterUID: an API server with that Cluster's CA still answers"
-                    + " at %s; shut down its instances and its management plane")
+            ("spec.originalClusterUID: an API server with the original Cluster's CA still answers at"
+                    + " %s; shut down the original Cluster's instances and its management plane")
                 .formatted(endpoint);
         throw takesKeys
             ? OperationFailure.transientProblem("OriginalAlive", message, null)
@@ -111,10 +111,9 @@ class SucceedOriginal implements OperationHandler {
     if (Instant.parse(source.takenAt()).isAfter(Instant.parse(request.text("declaredAt")))) {
       throw OperationFailure.terminal(
           "OriginalAlive",
-          ("spec.originalClusterUID: that Cluster stored a snapshot at %s, after this"
-                  + " Cluster was created;"
-                  + " shut down its instances and its management plane, then delete this Cluster"
-                  + " and create it again")
+          ("spec.originalClusterUID: the original Cluster may still be running, because a snapshot"
+                  + " of it was stored at %s, after this Cluster was created; shut down the original"
+                  + " Cluster's instances and its management plane, then delete this Cluster and create it again")
               .formatted(source.takenAt()));
     }
     SnapshotKeys saved = new SnapshotKeys(request, own.certificates(), newest);
@@ -161,8 +160,8 @@ class SucceedOriginal implements OperationHandler {
     if (endpoints.isEmpty()) {
       throw OperationFailure.terminal(
           "OriginalEndpointUnknown",
-          "spec.originalEndpoint: the snapshot does not record its Cluster's endpoint,"
-              + " which is needed to verify that the Cluster is down; specify it"
+          "spec.originalEndpoint: the snapshot does not record the original Cluster's endpoint,"
+              + " which is needed to verify that the original Cluster is down; specify the endpoint"
               + " (--original-endpoint HOST:PORT)");
     }
     return endpoints;

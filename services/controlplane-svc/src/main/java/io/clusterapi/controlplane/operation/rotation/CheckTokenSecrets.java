@@ -45,8 +45,8 @@ class CheckTokenSecrets implements OperationHandler {
     if (!old.isEmpty()) {
       throw OperationFailure.transientProblem(
           "OldTokenSecrets",
-          ("the tokens in %s would become invalid when the old signing key is retired;"
-                  + " recreate these Secrets, or set spec.ignoreTokenSecrets")
+          ("the ServiceAccount tokens in the Secrets %s would become invalid when the old signing"
+                  + " key is retired; recreate these Secrets, or set spec.ignoreTokenSecrets")
               .formatted(String.join(", ", old)),
           null);
     }

@@ -52,12 +52,13 @@ class SnapshotMetrics implements WatchRequestListener {
   private List<Gauge> register(ClusterKey cluster, Supplier<SnapshotHealth> health) {
     return Stream.of(
             Gauge.builder("capi.etcd.snapshot.age.seconds", () -> age(health.get()))
-                .description("Age of the cluster's newest verified snapshot; NaN without one"),
+                .description("Age of the cluster's newest verified snapshot; NaN if there is none"),
             Gauge.builder("capi.etcd.snapshot.late", () -> health.get().late() ? 1 : 0)
                 .description("1 while a schedule's snapshot is overdue"),
             Gauge.builder("capi.etcd.snapshot.failed", () -> health.get().failed() ? 1 : 0)
                 .description(
-                    "1 if the last snapshot of the cluster, or of one of its schedules, failed"))
+                    "1 if the cluster's most recent snapshot failed, or if the most recent snapshot of any"
+                        + " of its EtcdSnapshotSchedules failed"))
         .map(
             gauge ->
                 gauge

@@ -92,7 +92,9 @@ public class SnapshotStores {
                 found.orElseThrow(
                     () ->
                         failure(
-                            SnapshotReason.StoreUnusable, name, "it does not exist; create it")))
+                            SnapshotReason.StoreUnusable,
+                            name,
+                            "the SnapshotStore does not exist; create it")))
         .map(stored -> Mapper.fromTree(stored.object(), SnapshotStore.class).getSpec())
         .chain(
             spec ->
@@ -213,13 +215,14 @@ public class SnapshotStores {
       SnapshotStoreSpec.S3 s3 = spec.s3;
       if (!endpoints.allows(s3.endpoint)) {
         throw unusable(
-            "spec.s3.endpoint is not in the setting capi.snapshots.endpoints; ask an"
-                + " administrator to add it");
+            "spec.s3.endpoint is not among the allowed endpoints in the setting"
+                + " capi.snapshots.endpoints; ask an administrator to add it");
       }
       String id = entry("spec.s3", s3.secretName, "accessKeyID");
       // It goes into a header, and the HTTP client's refusal would quote it.
       if (!id.matches("[!-~]{1,256}")) {
-        throw unusable("in the Secret of spec.s3.secretName, accessKeyID must be one word");
+        throw unusable(
+            "accessKeyID in the Secret of spec.s3.secretName must be a single value without spaces");
       }
       S3Requests requests =
           new S3Requests(s3, id, entry("spec.s3", s3.secretName, "secretAccessKey"));

@@ -135,7 +135,7 @@ class UseSnapshotStore implements OperationHandler {
       if (visit.certificates().get(purpose).isEmpty()) {
         throw OperationFailure.terminal(
             "CertificatesMissing",
-            "Secret %s does not exist, and a restore needs it; create it again"
+            "Secret %s does not exist, and the snapshot must include it to be restorable; create the Secret again"
                 .formatted(purpose.secretName(request.cluster())));
       }
     }
@@ -172,7 +172,7 @@ class UseSnapshotStore implements OperationHandler {
         id.equals(EtcdSnapshotSpec.LATEST) ? archive.newestRestorable(cluster, ids) : id;
     if (!ids.contains(chosen)) {
       throw new NoSuchFileException(
-          "snapshot with this spec.storedID; the newest are "
+          "snapshot with the ID in spec.storedID; the newest stored IDs are "
               + String.join(
                   ", ", ids.subList(Math.max(0, ids.size() - IDS_IN_A_MESSAGE), ids.size())));
     }

@@ -86,7 +86,7 @@ public final class AccessGrantController implements Controller<AccessGrant> {
                   Act.AccessEnded,
                   isSigned(grant)
                       ? "its certificate has expired"
-                      : "no certificate was issued for it")));
+                      : "no certificate was issued for this AccessGrant")));
     }
     return scope.build();
   }
@@ -127,8 +127,8 @@ public final class AccessGrantController implements Controller<AccessGrant> {
     if (controlPlane != null && !controlPlane.getKind().equals("KubeadmControlPlane")) {
       return refuse(
           "NotSupported",
-          ("spec.clusterName: the %s of Cluster %s does not expose its CA key; use its"
-                  + " provider's authentication instead")
+          ("spec.clusterName: the %s of Cluster %s does not expose its CA key, so no certificate"
+                  + " can be issued; sign in with the authentication of that control plane's provider instead")
               .formatted(controlPlane.getKind(), name));
     }
     if (!KnownCluster.of(snapshot).orElseThrow().initialized()) {
@@ -148,7 +148,8 @@ public final class AccessGrantController implements Controller<AccessGrant> {
         ? Optional.empty()
         : refuse(
             "TooManyGrants",
-            "You have %d AccessGrants for Cluster %s; wait until one expires, or delete one"
+            ("You already have %d AccessGrants for Cluster %s, which is the limit; wait until one"
+                    + " expires, or delete one")
                 .formatted(held, name));
   }
 
@@ -196,7 +197,7 @@ public final class AccessGrantController implements Controller<AccessGrant> {
     status.expiresAt = end.toString();
     AccessGrantSpec spec = scope.object().getSpec();
     String message =
-        "User %s has the role %s until %s, by certificate %s"
+        "User %s has the role %s until %s, through the certificate with serial number %s"
             .formatted(spec.user, spec.role, end, status.serialNumber);
     scope.because(new Note(Act.AccessGranted, message));
     return Progress.ready("Granted", message);

@@ -39,7 +39,7 @@ public final class KubeadmConfigSync {
               request(scope),
               Note.of(
                   ControlPlaneReason.UpdatingKubeadmConfig,
-                  "updating ConfigMap kube-system/kubeadm-config from the spec, version %s",
+                  "updating ConfigMap kube-system/kubeadm-config from the KubeadmControlPlane's spec, for Kubernetes %s",
                   version));
     }
     String action = "updating ConfigMap kubeadm-config";

@@ -82,7 +82,9 @@ public final class AdoptedMembers {
         snapshot.all(KubeadmControlPlane.class).stream()
             .findFirst()
             .orElseThrow(
-                () -> new Refused("the cluster has no KubeadmControlPlane. Use a newer backup"));
+                () ->
+                    new Refused(
+                        "the cluster restored from the backup has no KubeadmControlPlane. Use a newer backup"));
     RunningSpec running = memory(declared, snapshot).running();
     String version = declared.getSpec().version;
     return running == null

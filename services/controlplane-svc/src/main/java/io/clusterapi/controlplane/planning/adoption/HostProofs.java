@@ -67,7 +67,7 @@ public final class HostProofs {
             host -> {
               if (!names.add(host.name())) {
                 throw new Refused(
-                    "another instance has the same Machine name. Remove one of the two");
+                    "another instance has the same Machine name. Remove one of the two instances");
               }
               return host;
             });
@@ -90,8 +90,9 @@ public final class HostProofs {
     if (found.size() != 1) {
       throw new Refused(
           found.isEmpty()
-              ? "no Node has its providerID. It may still join; if it has not after 20 minutes, remove it"
-              : "several Nodes have its providerID. Delete the stale ones");
+              ? "no Node has this instance's providerID."
+                  + " The instance may still join; if it has not joined after 20 minutes, remove it"
+              : "several Nodes have this instance's providerID. Delete the stale Nodes");
     }
     NodeObservation node = found.get(0);
     if (!node.kubeletVersion().startsWith("v") || !Semver.isValid(node.kubeletVersion())) {
@@ -100,10 +101,10 @@ public final class HostProofs {
     if (members.isPresent() && node.controlPlane() != votes(node)) {
       throw new Refused(
           node.controlPlane()
-              ? ("Node %s has no voting etcd member. Unless it is joining, remove the"
-                      + " instance and the Node")
+              ? ("Node %s is labeled as a control plane Node, but has no voting etcd member."
+                      + " If the Node is still joining, wait. Otherwise, remove the instance and the Node")
                   .formatted(node.name())
-              : "Node %s has an etcd member, but lacks the label %s. Wait until it has joined"
+              : "Node %s has an etcd member, but does not have the label %s. Wait until the Node has finished joining"
                   .formatted(node.name(), NodeObservation.CONTROL_PLANE_LABEL));
     }
     return host.with(

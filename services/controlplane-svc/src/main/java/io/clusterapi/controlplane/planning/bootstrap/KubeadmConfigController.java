@@ -197,7 +197,7 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
               + Metadata.annotations(config).get(Labels.CLONED_FROM_NAME)
               + " does not exist in namespace "
               + snapshot.namespace()
-              + "; create it so that it can be cloned");
+              + "; create it, because this KubeadmConfig copies its spec from that template");
       // The template's arrival wakes this plan. The deadline covers a read that just missed it,
       // because a namespace's shared objects are reconciled apart from this cluster.
       scope.wakeAfter(TEMPLATE_RECHECK);

@@ -61,7 +61,8 @@ final class RenderedSpec {
             secret,
             new Note(
                 ControlPlaneReason.BootstrapDataRendered,
-                "saving the spec that new instances use while a later change is held")));
+                "saving a copy of the KubeadmConfig's current spec; new instances use the copy while a"
+                    + " later change to the spec waits to roll out")));
     return Optional.of(name);
   }
 

@@ -36,6 +36,6 @@ final class RestoredInit {
             .orElseThrow(
                 () ->
                     new BootstrapException(
-                        "No EtcdRestore has a snapshot for this Machine; create a new EtcdRestore")));
+                        "No EtcdRestore provides a snapshot for this Machine to start from; create a new EtcdRestore")));
   }
 }

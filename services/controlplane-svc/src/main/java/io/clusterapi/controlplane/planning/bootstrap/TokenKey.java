@@ -48,7 +48,7 @@ public record TokenKey(Credentials authority, Optional<Secret> secret) {
           scope.request().put(SECRET, name).toString(),
           Note.of(
               ControlPlaneReason.CreatingBootstrapToken,
-              "the CA's Secret has no tls.key, so Secret %s gets a key for bootstrap tokens",
+              "the CA's Secret has no tls.key, so a separate key for bootstrap tokens is generated in Secret %s",
               name));
     }
     return Optional.empty();

@@ -108,7 +108,7 @@ public final class TokenUpkeep {
               scope.request().toString(),
               Note.of(
                   ControlPlaneReason.DeletingBootstrapToken,
-                  "the Machine is being deleted and must not join"));
+                  "the Machine is being deleted and must not join the cluster"));
       case SUCCEEDED -> scope.remember(scope.memory().withoutToken(scope.now().toEpochMilli()));
       case UNDER_WAY, FAILED -> {}
     }
@@ -140,7 +140,7 @@ public final class TokenUpkeep {
                 first
                     ? ControlPlaneReason.CreatingBootstrapToken
                     : ControlPlaneReason.RefreshingBootstrapToken,
-                "a bootstrap token valid for %d minutes lets the machine join",
+                "creating a bootstrap token, valid for %d minutes, with which the Machine joins the cluster",
                 LIFE.toMinutes()));
   }
 }

@@ -123,7 +123,8 @@ public final class Certificates {
           false,
           "Missing Secrets or keys: "
               + names
-              + "; restore them: the Machines use them, so they cannot be replaced by new ones");
+              + "; restore them. They cannot be regenerated, because the existing Machines use the"
+              + " original certificates and keys");
     }
     for (CertificatePurpose purpose : missing) {
       boolean suppliedByUser = found.get(purpose).isPresent() || (external && isOfEtcd(purpose));

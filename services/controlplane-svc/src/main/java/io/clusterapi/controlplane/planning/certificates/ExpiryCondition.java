@@ -65,7 +65,9 @@ final class ExpiryCondition {
     if (recorded.filter(this::hasCome).isPresent()) {
       String hint =
           isPaused() ? ". A renewal is not detected while the control plane is paused" : "";
-      expired.add("%s, as last read, expired at %s%s".formatted(subject, recorded.get(), hint));
+      expired.add(
+          "%s expired at %s, according to the last check%s"
+              .formatted(subject, recorded.get(), hint));
       return;
     }
     recorded
@@ -80,7 +82,8 @@ final class ExpiryCondition {
 
   private String describeRenewal(ControlPlaneMachine machine, Instant expiry) {
     if (RenewalSchedule.isManual(scope.object())) {
-      return "Renew them yourself, because %s is manual".formatted(CertificateRenewal.ANNOTATION);
+      return "Renew the certificates yourself, because the annotation %s is set to manual"
+          .formatted(CertificateRenewal.ANNOTATION);
     }
     if (isPaused()) {
       return "Resume the cluster, because certificates are not renewed while the control"
@@ -88,11 +91,14 @@ final class ExpiryCondition {
     }
     Optional<Instant> due = RenewalSchedule.due(scope.object(), machine).filter(expiry::isAfter);
     if (due.isPresent()) {
-      return "The Machine is due for replacement at " + due.get();
+      return "The Machine is due for replacement at "
+          + due.get()
+          + ", which renews the certificates";
     }
     return CertificateExpiry.overridden(machine).isPresent()
         ? "Correct or remove the Machine's annotation " + CertificateRenewal.EXPIRY
-        : "Renew them yourself, because their validity is too short for an automatic replacement";
+        : "Renew the certificates yourself."
+            + " Their validity period is too short for automatic renewal, which replaces the Machine";
   }
 
   private boolean isPaused() {

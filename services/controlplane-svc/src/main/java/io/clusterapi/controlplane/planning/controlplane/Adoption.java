@@ -90,7 +90,7 @@ public final class Adoption implements ClusterPlanner {
                   next,
                   Note.of(
                       ControlPlaneReason.Adopted,
-                      "Cluster %s refers to it as its control plane",
+                      "Cluster %s refers to this object as its control plane",
                       clusterName));
             });
   }

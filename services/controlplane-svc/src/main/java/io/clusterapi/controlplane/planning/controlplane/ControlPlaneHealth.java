@@ -122,7 +122,8 @@ final class ControlPlaneHealth {
           + " management plane manages this cluster";
     }
     return scope.stackedEtcd()
-        ? "%s, and etcd with them. For the next step, run clusterctl describe cluster %s -n %s"
+        ? ("%s, and the etcd data on those hosts is lost."
+                + " For the next step, run clusterctl describe cluster %s -n %s")
             .formatted(NO_HOST, scope.cluster().name(), scope.cluster().namespace())
         : NO_HOST;
   }

@@ -174,7 +174,9 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     SnapshotSchedules.plan(scope);
     explainHold(scope);
     if (!scope.adoption().isDone()) {
-      scope.block("control-plane Machines without a controller must be adopted first");
+      scope.block(
+          "the KubeadmControlPlane must first adopt the control-plane Machines that have no"
+              + " controller owner reference");
       MemberRemoval.cancel(scope);
       return;
     }
@@ -211,12 +213,13 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
     } else if (hold == Obstacle.Downgrade) {
       String running = scope.replacementGate().running().version();
       String found =
-          "spec.version is %s, but a Machine with version %s has joined, and etcd has no way back"
+          ("spec.version is %s, but a Machine with version %s has joined; a downgrade is not"
+                  + " possible, because etcd has no way back")
               .formatted(scope.object().getSpec().version, running);
       scope
           .upgradeHolds()
           .add(
-              "%s. Set %s again, or run: clusterctl upgrade undo %s -n %s"
+              "%s. Set spec.version back to %s, or run: clusterctl upgrade undo %s -n %s"
                   .formatted(found, running, scope.cluster().name(), scope.cluster().namespace()));
       scope.setHoldCause(new ConditionCause(ConditionCause.Code.Downgrade, "", found));
     }

@@ -25,7 +25,7 @@ import java.util.List;
 /** Reports a control plane to the gate of its policy and windows, and shows the gate's hold. */
 public final class ControlPlaneHold {
   private static final String OVERRIDE =
-      "Certificates expire soon, so these Machines are replaced in spite of the hold: ";
+      "Certificates expire soon, so these Machines are replaced even though the rollout is on hold: ";
 
   private ControlPlaneHold() {}
 
@@ -169,8 +169,9 @@ public final class ControlPlaneHold {
               "RollingOut",
               true,
               CertificateRenewal.FAILED,
-              ("%s\nA new Machine could not start. An edit that corrects the machine template or the"
-                      + " configuration passes the hold if the version stays %s")
+              ("%s\nA new Machine could not start."
+                      + " An edit that corrects the machine template or the configuration is applied despite the"
+                      + " hold, provided that the version stays %s")
                   .formatted(message, scope.replacementGate().running().version())));
     }
     return overridden.addTo(

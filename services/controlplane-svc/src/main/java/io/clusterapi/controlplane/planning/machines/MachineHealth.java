@@ -152,7 +152,10 @@ public final class MachineHealth {
             known ->
                 Conditions.of(
                     type, status(known.getStatus()), known.getReason(), known.getMessage()))
-        .orElseGet(() -> uninspected(type, "The Pod has not been reported yet"));
+        .orElseGet(
+            () ->
+                uninspected(
+                    type, "The Pod's status has not been read from the workload cluster yet"));
   }
 
   private Condition member() {
@@ -166,7 +169,8 @@ public final class MachineHealth {
       return unhealthyMember("etcd has no member on Node " + machine.nodeName());
     }
     if (member.get().learner()) {
-      return unhealthyMember("The etcd member is a learner and waits for its promotion");
+      return unhealthyMember(
+          "The etcd member is a learner, and has not been promoted to a voting member yet");
     }
     if (!member.get().alarms().isEmpty()) {
       return unhealthyMember(

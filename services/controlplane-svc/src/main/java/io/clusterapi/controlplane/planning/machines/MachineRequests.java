@@ -167,7 +167,7 @@ public final class MachineRequests {
     Note because =
         new Note(
             ControlPlaneReason.Requested,
-            "resending the request, because the first one had no effect");
+            "resending a request to machine-svc, because the first request had no effect");
     List<Effect> unanswered = new ArrayList<>();
     for (ControlPlaneMachine machine : scope.machines()) {
       if (machine.pending()) {

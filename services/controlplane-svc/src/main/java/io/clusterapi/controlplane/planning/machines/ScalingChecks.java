@@ -83,7 +83,12 @@ public final class ScalingChecks {
       blockers.add("the workload cluster cannot be reached");
     }
     findPendingVersion(scope)
-        .ifPresent(version -> blockers.add("waiting for the topology's upgrade to " + version));
+        .ifPresent(
+            version ->
+                blockers.add(
+                    "waiting for the upgrade to "
+                        + version
+                        + ", the version in the Cluster's spec.topology"));
     return blockers;
   }
 

@@ -138,7 +138,9 @@ public final class Defragmentation {
                 ControlPlaneReason.DefragmentingEtcd,
                 "defragmenting etcd member %s: %s",
                 member,
-                pass.forAlarm() ? "etcd reports alarm NOSPACE" : "much of its database is unused"));
+                pass.forAlarm()
+                    ? "etcd reports alarm NOSPACE"
+                    : "much of the member's database file is unused space"));
   }
 
   /** One failed try ends the pass, since further tries would hold back the repair of a member. */
@@ -184,7 +186,8 @@ public final class Defragmentation {
         && !etcd.fragmented().isEmpty()
         && etcd.members().size() < MIN_MEMBERS) {
       return Optional.of(
-          "etcd is due for defragmentation, which would stop a cluster of fewer than 3 members. Raise spec.replicas to 3");
+          "etcd needs defragmentation, but has fewer than 3 members and would be unavailable during it."
+              + " Raise spec.replicas to 3");
     }
     return Optional.ofNullable(scope.memory().defragmentation())
         .map(Pass::problem)

@@ -165,7 +165,8 @@ public final class MemberRemoval {
       return;
     }
     if (StrayMembers.mayLeaveMember(machine)) {
-      scope.block("Machine " + machine.name() + " stays until its etcd member is removed");
+      scope.block(
+          "Machine " + machine.name() + " cannot be deleted until its etcd member is removed");
       return;
     }
     List<ControlPlaneMachine> others = others(machine, scope);
@@ -190,7 +191,10 @@ public final class MemberRemoval {
       return;
     }
     scope.wakeAt(until.get());
-    scope.block("Machine " + machine.name() + " stays until its instance can no longer join etcd");
+    scope.block(
+        "Machine "
+            + machine.name()
+            + " cannot be deleted yet, because its instance might still join etcd and put the quorum at risk");
   }
 
   private static Optional<String> blocksRemoving(

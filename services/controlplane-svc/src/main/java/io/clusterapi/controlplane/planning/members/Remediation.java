@@ -115,7 +115,7 @@ public final class Remediation {
         machine,
         Note.of(
             ControlPlaneReason.Remediating,
-            "it is replaced because its health check failed: %s",
+            "the Machine is being replaced because its health check failed: %s",
             Conditions.reason(MachineHealth.conditions(machine), "HealthCheckSucceeded")),
         scope);
   }
@@ -218,7 +218,12 @@ public final class Remediation {
                   + " has been created"));
     }
     return ScalingChecks.findPendingVersion(scope)
-        .map(version -> Objection.deferred("Waiting for the topology's upgrade to " + version))
+        .map(
+            version ->
+                Objection.deferred(
+                    "Waiting for the control plane to begin its upgrade to "
+                        + version
+                        + ", the version in the Cluster's spec.topology"))
         .or(() -> retryObjection(machine, scope))
         .or(() -> scope.initialized() ? stabilityObjection(scope) : Optional.empty());
   }
@@ -267,14 +272,16 @@ public final class Remediation {
       scope.wakeAt(due);
       return Optional.of(
           Objection.deferred(
-              "It replaced Machine %s, and the next retry is due at %s (spec.remediation.retryPeriodSeconds is %d)"
+              ("This Machine is itself the replacement for the unhealthy Machine %s, so the next"
+                      + " remediation attempt waits until %s (spec.remediation.retryPeriodSeconds is %d)")
                   .formatted(last.get().machine(), due, pause.toSeconds())));
     }
     Integer maxRetry = limits.map(limit -> limit.maxRetry).orElse(null);
     if (maxRetry != null && last.get().retryCount() >= maxRetry) {
       return Optional.of(
           Objection.refused(
-              "%d retries in a row have failed (spec.remediation.maxRetry is %d); correct the spec, or raise that limit"
+              ("%d remediation retries in a row have failed (spec.remediation.maxRetry is %d); correct"
+                      + " the spec, or raise that limit")
                   .formatted(last.get().retryCount(), maxRetry)));
     }
     return Optional.empty();
@@ -297,7 +304,7 @@ public final class Remediation {
     if (machines.size() <= 1) {
       return Optional.of(
           Objection.refused(
-              "It is the only control-plane Machine, and the cluster's data would be lost with it"));
+              "This is the only control-plane Machine, and deleting it would lose the cluster's data"));
     }
     Optional<ControlPlaneMachine> deleting = machines.stream().filter(scope::isLeaving).findFirst();
     if (deleting.isPresent()) {
@@ -322,7 +329,9 @@ public final class Remediation {
     return SuccessorCheck.plan(machine, ControlPlaneReason.Remediating, scope)
         .map(
             check ->
-                Objection.deferred("It is still serving, so the control plane is first " + check));
+                Objection.deferred(
+                    "The Machine is still serving requests, so before deleting it, the control plane is "
+                        + check));
   }
 
   /**

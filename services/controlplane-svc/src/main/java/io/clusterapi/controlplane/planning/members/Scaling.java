@@ -88,7 +88,9 @@ public final class Scaling {
     boolean up = wantsAnother(scope);
     if (outdated && held(scope) == 0 && ControlPlaneChecks.holdsNextStep(scope)) {
       SuccessorCheck.cancel(scope);
-      scope.upgradeHolds().add("Waiting for the WorkloadChecks before the next replacement");
+      scope
+          .upgradeHolds()
+          .add("Waiting for the WorkloadChecks to pass before the next Machine is replaced");
       return;
     }
     if (up || !outdated) {
@@ -158,7 +160,8 @@ public final class Scaling {
     List<String> earlier = ControlPlaneMachine.ofOthers(scope.object(), scope.snapshot());
     if (!earlier.isEmpty()) {
       scope.block(
-          "Machines of an earlier control plane still exist: " + String.join(", ", earlier));
+          "Machines of the Cluster's previous control plane still exist: "
+              + String.join(", ", earlier));
       return;
     }
     if (scope.initialized()) {
@@ -200,7 +203,9 @@ public final class Scaling {
   private static Note whyAnother(boolean rollout, ControlPlaneScope scope) {
     if (held(scope) > 0) {
       return Note.of(
-          ControlPlaneReason.ScalingUp, "replacing a deleted Machine that the cluster still needs");
+          ControlPlaneReason.ScalingUp,
+          "creating a replacement for a Machine that is marked for deletion; the cluster needs"
+              + " that Machine until it is replaced");
     }
     return rollout
         ? Note.of(

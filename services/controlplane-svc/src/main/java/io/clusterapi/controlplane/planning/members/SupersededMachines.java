@@ -61,7 +61,8 @@ public final class SupersededMachines {
     MachineRequests.delete(
         failed.get(),
         new Note(
-            ControlPlaneReason.RollingOut, "it could not start, and the spec has changed since"),
+            ControlPlaneReason.RollingOut,
+            "the Machine could not start, and the control plane's spec has changed since the Machine was created"),
         scope);
     return true;
   }

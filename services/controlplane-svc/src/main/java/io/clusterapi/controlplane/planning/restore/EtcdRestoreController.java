@@ -108,7 +108,8 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
               () ->
                   scope.end(
                       Phase.Abandoned,
-                      Progress.stalled("Cancelled", "The held EtcdRestore was deleted")));
+                      Progress.stalled(
+                          "Cancelled", "The EtcdRestore was deleted while it was on hold")));
     } else if (!scope.obstacles().admit(Activity.Restore)) {
       scope.operations().forEach(Operation::forget);
       scope.obstacles().findWait(Activity.Restore).ifPresent(scope::reportWaiting);
@@ -166,7 +167,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     // clusterctl edits the specs when it reads this cause, so the snapshot is checked first.
     if (ensureCopy(scope)) {
       scope.reportWaiting(
-          "Waiting until KubeadmControlPlane %s has spec.version %s; it has %s"
+          "Waiting until KubeadmControlPlane %s has spec.version %s; it currently has %s"
               .formatted(Metadata.name(scope.controlPlane()), named, declared));
       Conditions.get(scope.object().getStatus().conditions, Progress.RECONCILING)
           .ifPresent(ConditionCause.of(ConditionCause.Code.VersionPending)::addTo);
@@ -189,7 +190,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
       scope.fail(
           Progress.stalled(
               "SnapshotNotFound",
-              "spec.snapshotName: Cluster %s has no EtcdSnapshot %s that is Ready; name one that is"
+              "spec.snapshotName: Cluster %s has no EtcdSnapshot %s that is Ready; specify a Ready snapshot"
                   .formatted(scope.cluster().name(), name)));
       return false;
     }
@@ -237,7 +238,10 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
       scope.reportWaiting(
           "Waiting until these Machines and their instances are gone: " + String.join(", ", left));
     } else if (ensureCopy(scope)
-        && scope.run(silence, scope.request(), "Making sure that no old API server answers")
+        && scope.run(
+            silence,
+            scope.request(),
+            "Checking that no API server of the old control plane still answers")
         && Recovery.takeKeys(scope)) {
       scope.enter(Phase.Booting, "The old control plane is gone");
     }
@@ -270,7 +274,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     scope.operations().stream()
         .filter(other -> !other.id().equals(deletion.id()))
         .forEach(Operation::forget);
-    String act = "Waiting until Machine " + name + " serves the snapshot";
+    String act = "Waiting until Machine " + name + " runs an API server with the snapshot's data";
     if (!scope.run(deletion, nodesRequest(scope), act)) {
       if (isApiSilent(deletion)) {
         scope.reportWaiting(
@@ -280,7 +284,8 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
       return;
     }
     if (hasNode) {
-      scope.enter(Phase.Reconnecting, "Machine " + name + " serves the snapshot");
+      scope.enter(
+          Phase.Reconnecting, "Machine " + name + " runs an API server with the snapshot's data");
     } else {
       scope.reportWaiting("Waiting until Machine " + name + " has its Node");
     }
@@ -310,7 +315,7 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     }
     return found
         + ". This is taking too long: read the Machine's boot log, fix the cause, and delete the"
-        + " Machine";
+        + " Machine so that the restore retries with a new one";
   }
 
   private static ObjectNode nodesRequest(RestoreScope scope) {
@@ -387,7 +392,8 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
             .toList();
     return machines.isEmpty()
         ? ""
-        : ". The snapshot lacks the Nodes of these Machines; delete them, or let a health check do so: "
+        : ". The snapshot does not contain the Nodes of these Machines; delete the Machines, or"
+            + " let a MachineHealthCheck replace them: "
             + String.join(", ", ControlPlaneRemoval.shorten(machines));
   }
 
@@ -396,7 +402,10 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
       return;
     }
     String name = Restores.copyName(scope.uid());
-    Note because = new Note(scope.memory().phase(), "no node needs the snapshot's copy any more");
+    Note because =
+        new Note(
+            scope.memory().phase(),
+            "the temporary copy of the snapshot for the restore is no longer needed");
     scope
         .snapshot()
         .named(Secret.class, name)

@@ -54,7 +54,8 @@ final class LastSnapshot {
       giveUp(scope, taken, obstacle.get());
       return true;
     }
-    String act = "Saving the current state in EtcdSnapshot " + name;
+    String act =
+        "Saving the cluster's current etcd data in EtcdSnapshot " + name + " before the restore";
     if (taken.isEmpty()) {
       scope.effect(new Effect.Create(build(scope, name), new Note(Phase.Checking, act)));
     }
@@ -67,10 +68,10 @@ final class LastSnapshot {
   static String describe(RestoreScope scope) {
     String name = scope.object().getStatus().lastSnapshot;
     if (name != null) {
-      return ". EtcdSnapshot " + name + " holds the earlier state";
+      return ". EtcdSnapshot " + name + " contains the state from before the restore";
     }
     String why = scope.memory().whyUnsaved();
-    return why == null ? "" : ". No snapshot of the earlier state was taken: " + why;
+    return why == null ? "" : ". No snapshot of the state before the restore was taken: " + why;
   }
 
   private static Optional<String> findObstacle(RestoreScope scope, Instant deadline) {

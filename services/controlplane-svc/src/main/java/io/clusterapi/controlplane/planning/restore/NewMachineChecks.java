@@ -51,7 +51,7 @@ final class NewMachineChecks {
   static String describeUnusedEdit(RestoreScope scope) {
     return RunningSpec.copyOf(scope.specToBoot()).equals(RunningSpec.copyOf(scope.controlPlane()))
         ? ""
-        : ". A restore uses the spec that last ran. To use the control plane's later edits, add"
-            + " --declared-spec, or set the EtcdRestore's spec.useDeclaredSpec";
+        : ". A restore uses the last control plane spec that was running."
+            + " To use later edits of that spec, add --declared-spec, or set the EtcdRestore's spec.useDeclaredSpec";
   }
 }

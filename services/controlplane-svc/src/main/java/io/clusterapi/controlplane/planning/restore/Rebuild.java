@@ -71,7 +71,8 @@ public final class Rebuild {
     } else if (progress.phase() == Phase.Booting) {
       Note outdated =
           new Note(
-              ControlPlaneReason.Restoring, "the Machine has no instance, and an outdated spec");
+              ControlPlaneReason.Restoring,
+              "the Machine is being replaced, because its spec is outdated and it has no instance yet");
       for (ControlPlaneMachine machine :
           SupersededMachines.find(scope).filter(ControlPlaneMachine::awaitsHost).toList()) {
         MachineRequests.removeHook(machine, outdated, scope);

@@ -114,7 +114,8 @@ final class Recovery {
     Note because =
         Note.of(
             ControlPlaneReason.Restoring,
-            "EtcdRestore %s has replaced the cluster that it joined",
+            "EtcdRestore %s has recreated the cluster, so this Machine, which had joined the"
+                + " original cluster, is replaced",
             Metadata.name(scope.object()));
     List<String> alone = new ArrayList<>();
     for (MachineDesired machine : scope.snapshot().views(MachineDesired.class)) {

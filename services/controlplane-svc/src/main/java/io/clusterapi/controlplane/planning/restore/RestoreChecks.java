@@ -35,13 +35,15 @@ final class RestoreChecks {
           "NotSupported",
           "spec.clusterName: Cluster "
               + spec.clusterName
-              + " has no KubeadmControlPlane, or it is being deleted");
+              + " has no KubeadmControlPlane, or its KubeadmControlPlane is being deleted");
     }
     return Restores.findRunning(scope.cluster(), scope.snapshot())
         .filter(running -> Restores.BY_AGE.compare(running, scope.object()) > 0)
         .flatMap(
             newer ->
-                problem("Superseded", "EtcdRestore " + Metadata.name(newer) + " has taken over"));
+                problem(
+                    "Superseded",
+                    "The newer EtcdRestore " + Metadata.name(newer) + " has superseded this one"));
   }
 
   /** Why the restore must not begin. */
@@ -58,16 +60,21 @@ final class RestoreChecks {
     }
     if (!scope.obstacles().admit(Activity.Restore)) {
       return problem(
-          "Paused", "The Cluster, its control plane or the EtcdRestore is paused; resume it first");
+          "Paused",
+          "The Cluster, its control plane or the EtcdRestore is paused; resume the paused object first");
     }
     if (ControlPlaneSpecs.externalEtcd(controlPlane)) {
       return problem(
-          "NotSupported", subject + " uses an external etcd; restore that with its own tools");
+          "NotSupported",
+          subject
+              + " uses an external etcd, which an EtcdRestore cannot restore; use etcd's own tools");
     }
     if (!MachineConfigs.canInitialize(controlPlane.getSpec().kubeadmConfigSpec)) {
       return problem(
           "NotSupported",
-          subject + " cannot initialize a cluster; add spec.kubeadmConfigSpec.initConfiguration");
+          subject
+              + " has no configuration for kubeadm init, which a restore needs; add"
+              + " spec.kubeadmConfigSpec.initConfiguration");
     }
     if (!scope.unownedMachines().isEmpty()) {
       return problem(
@@ -115,7 +122,7 @@ final class RestoreChecks {
     } catch (BootstrapException | PkiException e) {
       return problem(
           "BootstrapDataInvalid",
-          "The new Machine could not boot: "
+          "The restored control plane's new Machine would not be able to boot: "
               + e.getMessage()
               + NewMachineChecks.describeUnusedEdit(scope));
     }

@@ -47,7 +47,7 @@ final class RestoreScope extends PlanningScope<EtcdRestore, RestoreMemory> {
     Optional<Order.Objection> objection = order().check(KnownCluster.findTarget(snapshot()), now());
     if (objection.isEmpty()) {
       if (Orders.reportsHold(object().getStatus())) {
-        enter(Phase.Checking, "The EtcdRestore was released");
+        enter(Phase.Checking, "The EtcdRestore is no longer on hold");
       }
     } else if (objection.get().isFinal()) {
       fail(objection.get().progress());
@@ -203,7 +203,7 @@ final class RestoreScope extends PlanningScope<EtcdRestore, RestoreMemory> {
       because(new Note(memory().phase(), problem.message()));
       report(
           Progress.stalled(
-              problem.reason(), problem.message() + ". A new EtcdRestore can take over"));
+              problem.reason(), problem.message() + ". To try again, create a new EtcdRestore"));
     }
   }
 }

@@ -156,11 +156,15 @@ public final class CredentialRotationController implements Controller<Credential
         scope.findSecret(RotationKeys.secretName(scope.uid())).isEmpty()
             && scope.memory().written().isEmpty();
     if (unwritten) {
-      scope.enter(Phase.Undone, "No Secret had changed");
+      scope.enter(Phase.Undone, "The rotation is undone; it had not changed any Secret yet");
     } else if (scope.memory().phase() == Phase.Trust) {
-      scope.enter(Phase.DropNew, "The Cluster stops trusting the new credentials");
+      scope.enter(
+          Phase.DropNew,
+          "The rotation is being undone: the Cluster stops trusting the new credentials");
     } else {
-      scope.enter(Phase.SwitchBack, "The Cluster signs with the old keys again");
+      scope.enter(
+          Phase.SwitchBack,
+          "The Cluster is switching back to signing certificates and tokens with the old keys");
     }
   }
 
@@ -170,15 +174,18 @@ public final class CredentialRotationController implements Controller<Credential
   private static void repair(String secret, RotationScope scope) {
     if (scope.findSecret(secret).isEmpty()) {
       scope.enter(
-          scope.memory().phase(), "Restarting the phase, because Secret " + secret + " is gone");
+          scope.memory().phase(),
+          "Restarting the current phase of the rotation, because Secret "
+              + secret
+              + " was deleted");
       return;
     }
     scope.remember(scope.memory().withSince(null).withStep(Step.Clients));
     scope.report(
         Progress.stalled(
             "SecretChanged",
-            ("Another client has changed Secret %s. Stop that client and delete the Secret:"
-                    + " the rotation then writes it again")
+            ("Another client has changed Secret %s during the rotation."
+                    + " Stop that client from writing the Secret, and delete the Secret; the rotation then recreates it")
                 .formatted(secret)));
   }
 
@@ -192,7 +199,9 @@ public final class CredentialRotationController implements Controller<Credential
                   + " kubeconfig again, and then set spec.advanceTo to Switch",
               scope);
         } else {
-          scope.enter(Phase.Switch, "The Cluster signs with the new keys");
+          scope.enter(
+              Phase.Switch,
+              "The Cluster is switching to signing certificates and tokens with the new keys");
         }
       }
       case Switch -> {
@@ -206,12 +215,21 @@ public final class CredentialRotationController implements Controller<Credential
       }
       case SwitchBack -> {
         if (areTokensCurrent(scope)) {
-          scope.enter(Phase.DropNew, "The Cluster stops trusting the new credentials");
+          scope.enter(
+              Phase.DropNew,
+              "The rotation is being undone: the Cluster stops trusting the new credentials");
         }
       }
       case Retire ->
-          RotationSteps.end(Phase.Completed, "The Cluster rejects the old credentials", scope);
-      default -> RotationSteps.end(Phase.Undone, "The Cluster has only its old credentials", scope);
+          RotationSteps.end(
+              Phase.Completed,
+              "The rotation is complete, and the Cluster rejects the old credentials",
+              scope);
+      default ->
+          RotationSteps.end(
+              Phase.Undone,
+              "The rotation is undone, and the Cluster has only its old credentials",
+              scope);
     }
   }
 
@@ -239,8 +257,13 @@ public final class CredentialRotationController implements Controller<Credential
                 scope.effect(new Effect.Delete(keys, new Note(phase, "the rotation has ended"))));
     scope.report(
         switch (phase) {
-          case Completed -> Progress.ready("Rotated", "The Cluster rejects the old credentials");
-          case Undone -> Progress.ready("Undone", "The Cluster has only its old credentials");
+          case Completed ->
+              Progress.ready(
+                  "Rotated",
+                  "The rotation is complete, and the Cluster rejects the old credentials");
+          case Undone ->
+              Progress.ready(
+                  "Undone", "The rotation is undone, and the Cluster has only its old credentials");
           default ->
               isRefused(scope)
                   ? Progress.of(scope.object().getStatus())

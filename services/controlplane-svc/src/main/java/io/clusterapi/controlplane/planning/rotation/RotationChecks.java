@@ -108,7 +108,9 @@ final class RotationChecks {
     return order.clusterUID() == null && plannedBefore && !order.isNew(scope.now())
         ? problem(
             "NotBound",
-            "The rotation has waited since %s without spec.clusterUID, and may not be wanted any more",
+            "This CredentialRotation will not start, because it has been waiting since %s and may no"
+                + " longer be wanted, and it has no spec.clusterUID to identify its Cluster."
+                + " To rotate the credentials, create a new CredentialRotation",
             scope.object().getMetadata().getCreationTimestamp())
         : Optional.empty();
   }
@@ -139,7 +141,8 @@ final class RotationChecks {
         || Metadata.labels(live.get()).containsKey(COPY_OF)) {
       return problem(
           "NotSupported",
-          "Secret %s belongs to the host cluster, so the rotation cannot update it",
+          "Secret %s is a copy of a Secret in the Kubernetes cluster that runs the management"
+              + " plane, so the rotation cannot update it",
           name);
     }
     if (!Metadata.labels(live.get()).containsKey(Labels.CLUSTER)) {
@@ -183,8 +186,8 @@ final class RotationChecks {
         .isPresent()) {
       return problem(
           "KubeconfigSupplied",
-          "You supplied Secret %s, which the rotation cannot update; delete it to get a"
-              + " generated one",
+          "You supplied Secret %s, which the rotation cannot update; delete that Secret so that a"
+              + " new one is generated",
           kubeconfig);
     }
     // A kubelet gets its certificate from the leading controller manager, which may be a phase
@@ -199,7 +202,7 @@ final class RotationChecks {
             || Versions.of(scope.controlPlane().getSpec().version).getMinor() < FIRST_LOCAL_KUBELET
         ? problem(
             "NotSupported",
-            "spec.targets: ClusterCA needs Kubernetes 1.%d or newer, with the feature gate %s",
+            "spec.targets: rotating ClusterCA requires Kubernetes 1.%d or newer, with the feature gate %s enabled",
             FIRST_LOCAL_KUBELET,
             KubeadmClusterConfiguration.KUBELET_LOCAL_MODE)
         : Optional.empty();

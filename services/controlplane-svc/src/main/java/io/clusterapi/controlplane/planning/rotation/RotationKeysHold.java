@@ -61,7 +61,7 @@ public final class RotationKeysHold implements ClusterPlanner {
             next,
             needed
                 ? new Note(HoldReason.KeysInUse, "a running rotation needs these keys")
-                : new Note(HoldReason.KeysReleased, "no rotation holds these keys any more")));
+                : new Note(HoldReason.KeysReleased, "no rotation needs these keys any more")));
   }
 
   private static boolean isOfRotation(Secret secret) {

@@ -102,7 +102,9 @@ final class RotationSteps {
    */
   static void resumeAfterRestore(RotationScope scope) {
     if (RotationChecks.findChangedSecret(scope).isPresent()) {
-      scope.enter(scope.memory().phase(), "Restarting the phase after the restore");
+      scope.enter(
+          scope.memory().phase(),
+          "Restarting the current phase of the rotation after an etcd restore");
       return;
     }
     Step last = needsNewWorkers(scope) ? Step.Workers : Step.ControlPlane;
@@ -177,7 +179,8 @@ final class RotationSteps {
     Optional<String> wait =
         old.isEmpty()
             ? RotationChecks.findUnsettled(scope)
-            : Optional.of(describe("new Nodes replace", old, scope) + describeRemedy(old, scope));
+            : Optional.of(
+                describe("new Nodes replace the Nodes", old, scope) + describeRemedy(old, scope));
     wait.ifPresentOrElse(scope::reportWaiting, () -> scope.goOnTo(Step.Cleanup));
   }
 
@@ -188,9 +191,10 @@ final class RotationSteps {
             .map(MachineObserved::getNodeName)
             .collect(Collectors.toSet());
     return old.stream().anyMatch(ofMachines::contains)
-        ? ". This happens automatically, except for stand-alone Machines and OnDelete groups"
-        : ". No Machine has these Nodes. Replace their instances, or delete each Node whose"
-            + " instance is gone";
+        ? ". This happens automatically, except for stand-alone Machines and worker groups with"
+            + " the OnDelete strategy"
+        : ". These Nodes do not belong to any Machine."
+            + " Replace their instances, or delete each Node whose instance is gone";
   }
 
   private static void cleanUp(RotationScope scope) {

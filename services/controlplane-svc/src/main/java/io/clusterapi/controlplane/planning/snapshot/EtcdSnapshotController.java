@@ -134,7 +134,7 @@ public final class EtcdSnapshotController implements Controller<EtcdSnapshot> {
           transfer,
           request,
           SnapshotReason.TakingSnapshot,
-          "copying etcd's database to the store",
+          "copying etcd's database to the SnapshotStore",
           scope);
     }
   }
@@ -185,9 +185,9 @@ public final class EtcdSnapshotController implements Controller<EtcdSnapshot> {
     if (Boolean.TRUE.equals(verified.holdsAlarm)) {
       fail(
           SnapshotReason.HoldsAlarm.name(),
-          "etcd had an alarm, so an EtcdRestore cannot use this snapshot; its file is"
-              + " stored for etcdutl."
-              + " Take another when the control plane's EtcdClusterHealthy is true",
+          "etcd had an active alarm, so an EtcdRestore cannot use this snapshot; its file is kept"
+              + " for manual use with etcdutl. Take another snapshot when the control plane's condition"
+              + " EtcdClusterHealthy is true",
           scope);
       return;
     }

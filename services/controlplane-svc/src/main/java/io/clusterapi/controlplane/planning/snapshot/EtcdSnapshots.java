@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /** What several planners ask about EtcdSnapshots. */
 public final class EtcdSnapshots {
-  static final String EXTERNAL_ETCD = "the cluster has an external etcd; back it up where it runs";
+  static final String EXTERNAL_ETCD =
+      "the cluster uses an external etcd; back it up with its own tools";
 
   static final Comparator<EtcdSnapshot> NEWEST_FIRST =
       Comparator.comparing(EtcdSnapshots::time).thenComparing(Metadata::name).reversed();

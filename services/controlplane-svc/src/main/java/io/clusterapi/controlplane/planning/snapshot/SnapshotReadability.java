@@ -64,8 +64,8 @@ final class SnapshotReadability {
       return Optional.of(
           Progress.stalled(
               SnapshotReason.WrongKey.name(),
-              ("Secret %s of SnapshotStore %s lacks the key with the ID %s, which encrypted"
-                      + " this snapshot; add that key as an additional line")
+              ("Secret %s of SnapshotStore %s does not contain the key with the ID %s, which encrypted"
+                      + " this snapshot; add that key to the Secret as an additional line")
                   .formatted(store.getSpec().encryption.secretName, Metadata.name(store), key)));
     }
     Progress state = Progress.of(store.getStatus());
@@ -108,7 +108,9 @@ final class SnapshotReadability {
         .operation(action)
         .begin(
             scope.request(action, scope.status().id).toString(),
-            new Note(SnapshotReason.ReadingSnapshot, "checking that the files can still be read"));
+            new Note(
+                SnapshotReason.ReadingSnapshot,
+                "checking that the snapshot's files can still be read"));
     scope.remember(
         last.withStore(version(store))
             .withAt(scope.now())
@@ -158,8 +160,8 @@ final class SnapshotReadability {
     }
     return Progress.stalled(
         problem.reason(),
-        ("%s. Delete this EtcdSnapshot, or repair its files; to recheck them immediately,"
-                + " create an EtcdSnapshot with spec.storedID %s")
+        ("%s. Delete this EtcdSnapshot, or repair its files."
+                + " To recheck repaired files immediately, create an EtcdSnapshot with spec.storedID %s")
             .formatted(problem.message(), scope.status().id));
   }
 
@@ -167,7 +169,9 @@ final class SnapshotReadability {
     if (!progress.equals(Progress.of(scope.status()))) {
       scope.because(
           progress.isReady()
-              ? new Note(SnapshotReason.SnapshotVerified, "the snapshot can be read again")
+              ? new Note(
+                  SnapshotReason.SnapshotVerified,
+                  "the snapshot's files, which were unreadable, are now readable again")
               : new Note(SnapshotReason.SnapshotUnreadable, progress.message()));
     }
     scope.report(progress);

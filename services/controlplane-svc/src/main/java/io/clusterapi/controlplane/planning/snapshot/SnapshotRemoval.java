@@ -38,7 +38,8 @@ final class SnapshotRemoval {
               "the deletion waits for EtcdRestore " + Metadata.name(restore.get())));
     } else if (transfer.isUnderWay() && !scope.isImport()) {
       scope.report(
-          SnapshotReason.TakingSnapshot.reconciling("the deletion waits for the transfer"));
+          SnapshotReason.TakingSnapshot.reconciling(
+              "the deletion waits for the snapshot transfer to finish"));
     } else if (scope.status().id == null) {
       release(scope);
     } else {
@@ -76,7 +77,10 @@ final class SnapshotRemoval {
     switch (deletion.take(AFTER_FAILURE)) {
       case NOT_BEGUN -> {
         if (!verified || !scope.awaitsRetry()) {
-          Note note = new Note(SnapshotReason.DeletingFiles, "deleting the files in the store");
+          Note note =
+              new Note(
+                  SnapshotReason.DeletingFiles,
+                  "deleting the snapshot's files from the SnapshotStore");
           deletion.begin(scope.request(StoreAction.DELETE, scope.status().id).toString(), note);
           scope.report(SnapshotReason.DeletingFiles.reconciling(note.message()));
         }
@@ -89,7 +93,8 @@ final class SnapshotRemoval {
           scope.retryAfter(
               AFTER_FAILURE,
               problem.reason(),
-              problem.message() + ". To leave the files, set spec.deletionPolicy to Retain");
+              problem.message()
+                  + ". To delete the EtcdSnapshot without deleting its files, set spec.deletionPolicy to Retain");
         } else {
           // Failed snapshots must not pile up while their store is down.
           keepFiles(problem.message(), scope);
@@ -102,7 +107,7 @@ final class SnapshotRemoval {
     scope.because(
         Note.of(
             SnapshotReason.FilesKept,
-            "any files of snapshot %s remain in the store: %s",
+            "files of snapshot %s may remain in the SnapshotStore: %s",
             scope.status().id,
             why));
     release(scope);

@@ -96,8 +96,8 @@ public final class SnapshotStoreController implements Controller<SnapshotStore> 
                     SnapshotStoreStatus.RESTORABLE,
                     false,
                     "DownloadsOff",
-                    "Nodes cannot download from this folder store, so every restore is"
-                        + " rejected. An administrator must set capi.restore.url"),
+                    "Nodes cannot download from this SnapshotStore, which uses spec.folder, so every restore"
+                        + " is rejected. An administrator must set capi.restore.url"),
                 store.getMetadata().getGeneration(),
                 now);
   }
@@ -109,7 +109,9 @@ public final class SnapshotStoreController implements Controller<SnapshotStore> 
     Instant retryAt = scope.memory().retryAt();
     Operation check = StoreAction.CHECK.of(scope, name);
     Note checking =
-        new Note(SnapshotReason.CheckingStore, "writing, reading and deleting a small object");
+        new Note(
+            SnapshotReason.CheckingStore,
+            "testing the SnapshotStore by writing, reading and deleting a small object");
     if (check.hasEnded()) {
       check.forget();
       if (!changed) {

@@ -82,7 +82,7 @@ public final class EtcdQuorum {
             learner ->
                 "etcd member "
                     + (learner.name().isEmpty() ? learner.id() : learner.name())
-                    + " is a learner, it has to be promoted or removed first");
+                    + " is a learner, and must be promoted or removed first");
   }
 
   private static Optional<String> checkQuorum(int healthyCount, int members, String change) {
@@ -94,9 +94,8 @@ public final class EtcdQuorum {
                 + healthyCount
                 + " of "
                 + members
-                + " members healthy, "
-                + votes(members)
-                + " needed");
+                + " members healthy, but quorum needs "
+                + votes(members));
   }
 
   private static int countHealthy(List<Member> members, Set<String> healthy) {

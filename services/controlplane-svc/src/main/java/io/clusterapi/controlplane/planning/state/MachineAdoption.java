@@ -77,16 +77,17 @@ public record MachineAdoption(List<MachineDesired> machines, List<String> refusa
     Reference config = machine.getBootstrapRef();
     if (config == null || !config.getKind().equals("KubeadmConfig")) {
       return Optional.of(
-          ("Machine %s: spec.bootstrap.configRef: expected a KubeadmConfig, found %s; refer"
-                  + " to one, or delete the Machine")
+          ("Machine %s: spec.bootstrap.configRef: expected a KubeadmConfig, found %s; set this"
+                  + " field to a KubeadmConfig, or delete the Machine")
               .formatted(name, config == null ? "none" : config.getKind()));
     }
     Semver ours = Versions.of(version);
     Semver theirs = Versions.of(machine.getVersion());
     if (ours.getMajor() != theirs.getMajor() || Math.abs(ours.getMinor() - theirs.getMinor()) > 1) {
       return Optional.of(
-          ("Machine %s: spec.version: expected at most one minor version from %s, found %s;"
-                  + " set both to the version that the Machine runs")
+          ("Machine %s: spec.version: expected a version within one minor version of the control"
+                  + " plane's %s, found %s; set the version of both the Machine and the control plane to the"
+                  + " version that the Machine runs")
               .formatted(
                   name, version, machine.getVersion().isEmpty() ? "none" : machine.getVersion()));
     }

@@ -61,7 +61,7 @@ class UpdateCoreDnsTest {
   void aTagThatFindsNoContainerIsNotIgnored() {
     container = "dns";
 
-    assertThatThrownBy(() -> update("v1.12.0")).hasMessageContaining("no container coredns");
+    assertThatThrownBy(() -> update("v1.12.0")).hasMessageContaining("no container named coredns");
   }
 
   @ParameterizedTest

@@ -79,14 +79,14 @@ class RestoreVisitsTest {
   void aClusterWithOtherDataIsNotTakenForRestored() {
     request.put("kubeSystemUID", "other");
     assertThatThrownBy(() -> visit(DeleteOldNodes::delete))
-        .hasMessageContaining("does not serve the snapshot");
+        .hasMessageContaining("is not running on the snapshot's data");
   }
 
   @Test
   void aNewApiServerThatDoesNotAnswerYetIsDescribedInPlainWords() {
     status = 0;
     assertThatThrownBy(() -> visit(DeleteOldNodes::delete))
-        .hasMessage("its API server does not answer yet");
+        .hasMessage("the Machine's API server does not answer yet");
   }
 
   private void addNode(String name, int leaseRevision, boolean ofMachine) {

@@ -101,7 +101,7 @@ class SnapshotKeysTest {
             () ->
                 SucceedOriginal.succeed(
                     new Request(request), own(NEW), archive, (endpoint, key) -> false))
-        .hasMessageContaining("which you supplied");
+        .hasMessageContaining("If you supplied that Secret");
   }
 
   @Test
@@ -151,7 +151,7 @@ class SnapshotKeysTest {
     request.put("originalClusterUID", "other");
 
     assertThatThrownBy(() -> SnapshotFit.check(manifest, new Request(request)))
-        .hasMessageContaining("spec.originalClusterUID names another");
+        .hasMessageContaining("spec.originalClusterUID is a different UID");
   }
 
   private void rotate() {

@@ -40,7 +40,10 @@ class AccessGrantTest {
     cluster.play();
 
     assertThat(progress("g").message())
-        .isEqualTo("User kim has the role view until " + end + ", by certificate 2a");
+        .isEqualTo(
+            "User kim has the role view until "
+                + end
+                + ", through the certificate with serial number 2a");
     assertThat(cluster.done).containsOnlyOnce(AccessGrantController.SIGN);
 
     table.now = end;

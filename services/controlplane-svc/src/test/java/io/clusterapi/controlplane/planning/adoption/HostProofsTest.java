@@ -63,7 +63,10 @@ class HostProofsTest {
         .containsExactly("new-worker", "new-member");
     assertThat(adoption.refusals())
         .asString()
-        .contains("learner has no voting", "unlabelled has an etcd member", "booting: no Node");
+        .contains(
+            "learner is labeled as a control plane Node, but has no voting",
+            "unlabelled has an etcd member",
+            "booting: no Node");
   }
 
   @Test

@@ -190,7 +190,8 @@ class AvailabilityTest {
     cluster.table.settle();
     // A fenced management plane sees the same, so only the diagnosis may advise a restore.
     assertThat(message(cluster, "Available"))
-        .contains("and etcd with them", "clusterctl describe cluster c1 -n default")
+        .contains(
+            "the etcd data on those hosts is lost", "clusterctl describe cluster c1 -n default")
         .doesNotContain("restore");
   }
 

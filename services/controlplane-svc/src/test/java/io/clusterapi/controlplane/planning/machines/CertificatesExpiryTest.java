@@ -96,7 +96,7 @@ class CertificatesExpiryTest {
     annotate(CertificateRenewal.ANNOTATION, "manual");
     String machine = create();
     liveFor(362);
-    assertThat(warning()).contains("CertificatesExpireSoon", "Renew them yourself");
+    assertThat(warning()).contains("CertificatesExpireSoon", "Renew the certificates yourself");
     renewByHand(machine);
     liveFor(1);
     assertThat(warning()).isEmpty();
@@ -216,7 +216,7 @@ class CertificatesExpiryTest {
     cluster.act("plan");
     assertThat(cluster.table.wakes).containsValue(cluster.table.now);
     play();
-    assertThat(warning()).contains("CertificatesExpireSoon", "validity is too short");
+    assertThat(warning()).contains("CertificatesExpireSoon", "validity period is too short");
   }
 
   @Test

@@ -222,7 +222,7 @@ class InPlaceUpdatesTest {
             Conditions.get(cluster.controlPlane().getStatus().conditions, "RollingOut")
                 .orElseThrow()
                 .getMessage())
-        .contains("Asking whether");
+        .contains("Asking the runtime extension whether");
   }
 
   @Test

@@ -297,7 +297,8 @@ class RestoreTest extends RestoreFixture {
     assertRestored("r", 1);
     String last = restore("r").getStatus().lastSnapshot;
     assertThat(last).isNotNull();
-    assertThat(messageOf("r")).endsWith("EtcdSnapshot " + last + " holds the earlier state");
+    assertThat(messageOf("r"))
+        .endsWith("EtcdSnapshot " + last + " contains the state from before the restore");
     assertThat(cluster.table.named(EtcdSnapshot.class, last).orElseThrow().getStatus().phase)
         .isEqualTo("Ready");
   }
@@ -319,7 +320,8 @@ class RestoreTest extends RestoreFixture {
     resume();
 
     assertRestored("r", 1);
-    assertThat(messageOf("r")).contains("No snapshot of the earlier state was taken", cause);
+    assertThat(messageOf("r"))
+        .contains("No snapshot of the state before the restore was taken", cause);
     assertThat(restore("r").getStatus().lastSnapshot).isNull();
     assertThat(cluster.table.all(EtcdSnapshot.class)).hasSize(1);
   }
@@ -334,7 +336,7 @@ class RestoreTest extends RestoreFixture {
 
     assertRestored("r", 1);
     assertThat(messageOf("r"))
-        .endsWith("No snapshot of the earlier state was taken: etcd did not answer");
+        .endsWith("No snapshot of the state before the restore was taken: etcd did not answer");
   }
 
   @Test

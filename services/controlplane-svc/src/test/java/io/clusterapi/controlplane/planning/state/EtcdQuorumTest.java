@@ -28,9 +28,9 @@ class EtcdQuorumTest {
     Set<String> healthy = Set.of("n1", "n2");
     assertThat(EtcdQuorum.blocksRemoving(three, healthy, "n0")).isEmpty();
     assertThat(EtcdQuorum.blocksRemoving(three, healthy, "n1"))
-        .hasValue("removing etcd member n1 would leave 1 of 2 members healthy, 2 needed");
+        .hasValue("removing etcd member n1 would leave 1 of 2 members healthy, but quorum needs 2");
     assertThat(EtcdQuorum.blocksAdding(three, healthy))
-        .hasValue("adding an etcd member would leave 2 of 4 members healthy, 3 needed");
+        .hasValue("adding an etcd member would leave 2 of 4 members healthy, but quorum needs 3");
   }
 
   @Test

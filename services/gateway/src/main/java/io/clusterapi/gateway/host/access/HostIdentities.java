@@ -129,10 +129,9 @@ public final class HostIdentities implements HostUsers {
     public void onListed() {
       if (trust == null) {
         LOG.error(
-            "the host cluster has no ConfigMap"
-                + " kube-system/extension-apiserver-authentication, so it cannot proxy requests"
-                + " to the gateway; its API server creates it when request headers are set up"
-                + " (--requestheader-client-ca-file)");
+            "the host cluster has no ConfigMap kube-system/extension-apiserver-authentication, so it"
+                + " cannot proxy requests to the gateway; configure its API server with"
+                + " --requestheader-client-ca-file, so that the API server creates this ConfigMap");
         trust = HostTrust.NOBODY;
       }
     }

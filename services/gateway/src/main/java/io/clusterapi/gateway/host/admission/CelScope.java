@@ -89,7 +89,8 @@ final class CelScope {
     try {
       return compile(expression).evaluate(values, total.part(EXPRESSION_BUDGET, "one expression"));
     } catch (LimitExceeded limit) {
-      throw failure(expression, "it costs too much: " + limit.getMessage());
+      throw failure(
+          expression, "the expression is too expensive to evaluate: " + limit.getMessage());
     } catch (CelFailure error) {
       throw failure(expression, firstLine(error));
     }
@@ -99,7 +100,8 @@ final class CelScope {
     try {
       return KubernetesCel.compile(expression);
     } catch (CelFailure invalid) {
-      throw failure(expression, "the gateway cannot compile it: " + invalid.getMessage());
+      throw failure(
+          expression, "the gateway cannot compile the expression: " + invalid.getMessage());
     }
   }
 

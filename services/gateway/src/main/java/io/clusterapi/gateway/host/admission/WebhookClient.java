@@ -62,7 +62,7 @@ final class WebhookClient {
   private static Future<JsonNode> checkResponse(ObjectNode review, Answer answer) {
     JsonNode response = answer.body().path("response");
     if (!answer.ok()) {
-      return Future.failedFuture("the webhook answered " + answer.code());
+      return Future.failedFuture("the webhook answered with HTTP status " + answer.code());
     }
     if (!response.isObject()) {
       return Future.failedFuture("expected an AdmissionReview with a response");
@@ -71,7 +71,8 @@ final class WebhookClient {
     if (strict
         && !(answer.body().path("apiVersion").equals(review.path("apiVersion"))
             && response.path("uid").equals(review.at("/request/uid")))) {
-      return Future.failedFuture("the answer does not have the apiVersion and uid of the request");
+      return Future.failedFuture(
+          "the apiVersion or uid in the webhook's response does not match the request");
     }
     return Future.succeededFuture(response);
   }

@@ -149,7 +149,7 @@ final class Webhooks {
       return Future.succeededFuture(response);
     }
     if (!mutating) {
-      return Future.failedFuture("a validating webhook may not answer with a patch");
+      return Future.failedFuture("a validating webhook must not answer with a patch");
     }
     return response.path("patchType").asText("JSONPatch").equals("JSONPatch")
         ? Future.succeededFuture(response)
@@ -184,7 +184,8 @@ final class Webhooks {
               .formatted(name(webhook), misfit.getMessage()));
     }
     throw internalError(
-        "webhook \"%s\" answered with a patch that leaves no object".formatted(name(webhook)));
+        "webhook \"%s\" answered with a patch whose result is not an object"
+            .formatted(name(webhook)));
   }
 
   private static ApiFailure denial(JsonNode webhook, JsonNode status) {

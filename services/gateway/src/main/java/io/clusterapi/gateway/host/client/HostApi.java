@@ -188,7 +188,7 @@ public final class HostApi {
     boolean refused = code == 401 || code == 403 || code == 404;
     String problem =
         refused
-            ? "the host cluster answers %d when the gateway lists %s%s"
+            ? "the host cluster answers with HTTP status %d when the gateway lists %s%s"
                 .formatted(
                     code,
                     resource.plural(),

@@ -187,7 +187,7 @@ record CommandLineLogin(
 
   private static String require(JsonNode body, String field) {
     if (!body.path(field).isTextual() || body.path(field).asText().isBlank()) {
-      throw ApiFailure.badRequest(field + ": expected a string that is not empty");
+      throw ApiFailure.badRequest(field + ": expected a non-empty string");
     }
     return body.path(field).asText();
   }

@@ -274,7 +274,8 @@ final class IssuerGrants {
       throw reportSilence("status " + answer.code() + " for its discovery document");
     }
     if (!answer.body().path("issuer").asText().equals(issuer.issuer())) {
-      throw reportUnusable("issuer: expected the value of capi.oidc.issuer");
+      throw reportUnusable(
+          "its field \"issuer\" differs from the gateway's setting capi.oidc.issuer");
     }
     // The parser is strict. A mistake in a field that no flow reads must not prevent a sign-in.
     ObjectNode used =
@@ -325,7 +326,7 @@ final class IssuerGrants {
   private ApiFailure reportSilence(String cause) {
     LOG.warnf("%s does not answer: %s", issuer.issuer(), cause);
     return ApiFailure.unavailable(
-        1, "The identity provider does not answer the gateway. Try again shortly.");
+        1, "The identity provider does not respond to the gateway. Try again shortly.");
   }
 
   private static ApiFailure reportUnusable(String cause) {

@@ -59,7 +59,7 @@ final class IssuerSignIn {
                 Future.failedFuture(
                     failure instanceof ApiFailure refused && refused.code() == 401
                         ? reject(
-                            "The identity provider's ID token is not valid here: %s."
+                            "The gateway rejected the identity provider's ID token: %s."
                                 .formatted(refused.getMessage()))
                         : failure));
   }
@@ -67,9 +67,9 @@ final class IssuerSignIn {
   private Optional<Renewal> renewalOf(Tokens tokens) {
     if (tokens.refreshToken().isEmpty() && !warned.getAndSet(true)) {
       LOG.warnf(
-          "%s gives the client %s no refresh token, so a user who is disabled there keeps a session"
-              + " for capi.page.session-life. Allow refresh tokens for the client, or request the"
-              + " scope offline_access (%s)",
+          "%s does not issue refresh tokens to client %s, so a user who is disabled at the issuer"
+              + " stays signed in for up to capi.page.session-life."
+              + " Allow refresh tokens for the client, or request the scope offline_access (see %s)",
           issuer, client.id(), client.settings());
     }
     return tokens.refreshToken().map(token -> Renewal.of(issuer, token, clock.instant()));

@@ -113,7 +113,7 @@ record SessionRenewer(
             user ->
                 user.name().equals(old.user().name()) && user.uid().equals(old.user().uid())
                     ? Optional.of(old.with(user).with(renewal.confirm(asked)))
-                    : refuse(old, "the new ID token is of another user"))
+                    : refuse(old, "the new ID token belongs to another user"))
         .otherwise(
             failure ->
                 failure instanceof ApiFailure refused && refused.code() == 401

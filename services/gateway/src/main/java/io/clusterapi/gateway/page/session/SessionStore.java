@@ -143,8 +143,9 @@ final class SessionStore {
       return Future.failedFuture(
           ApiFailure.unavailable(
               5,
-              "the identity provider (capi.oidc.issuer) has not confirmed your session for five"
-                  + " minutes; the session continues when the provider answers the gateway again"));
+              "the gateway has not been able to confirm your session with the identity provider"
+                  + " (capi.oidc.issuer) for five minutes; the session will work again when the identity"
+                  + " provider responds"));
     }
     return next.compose(current -> confirm(secret, current, waits - 1));
   }

@@ -120,8 +120,7 @@ record SignIn(
                         ApiFailure.of(
                             401,
                             "Unauthorized",
-                            "This link was already used, or has expired. ./capi page"
-                                + " prints a new link.")))
+                            "This link was already used, or has expired. To get a new link, run ./capi page.")))
         .compose(sessions::checkToken)
         .compose(link -> startSession(request, link.user(), link.token(), link.renewal()));
   }

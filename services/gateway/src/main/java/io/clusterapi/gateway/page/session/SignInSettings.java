@@ -58,7 +58,7 @@ public record SignInSettings(
         clientSecretFile,
         scopes,
         false,
-        "capi.oidc.client-id, .client-secret-file and .scopes");
+        "capi.oidc.client-id, capi.oidc.client-secret-file and capi.oidc.scopes");
   }
 
   /** A separate client is public. Without one, the command line uses the web UI's client. */
@@ -69,7 +69,7 @@ public record SignInSettings(
         clientSecretFile.filter(file -> id.equals(oidc.clientId())),
         commandLine.scopes().orElse(scopes),
         commandLine.scopes().isEmpty(),
-        "capi.oidc.cli-client-id and .cli-scopes");
+        "capi.oidc.cli-client-id and capi.oidc.cli-scopes");
   }
 
   static String readSecret(Path file) {

@@ -93,7 +93,7 @@ record UserSessions(
         || request.properties().stream()
             .anyMatch(field -> !Set.of("user", "revoke").contains(field.getKey()))) {
       throw ApiFailure.badRequest(
-          "expected only the field user, and revoke with the value true or false");
+          "expected only the field user and, optionally, the field revoke with the value true or false");
     }
   }
 
@@ -117,7 +117,7 @@ record UserSessions(
   private static ObjectNode chooseOne(String text, List<JsonNode> matches) {
     if (matches.size() > 1) {
       throw ApiFailure.badRequest(
-          "user: \"%s\" fits several people; give one of their user names: %s"
+          "user: \"%s\" matches several people; specify one of their user names: %s"
               .formatted(
                   text,
                   matches.stream()

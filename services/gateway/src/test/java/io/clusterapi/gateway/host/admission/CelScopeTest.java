@@ -70,13 +70,13 @@ class CelScopeTest {
   void aCostlyExpressionEndsAtItsBudget(String expression) {
     assertThatThrownBy(() -> scope(2_000).holds(expression))
         .isInstanceOf(CelScope.Failure.class)
-        .hasMessageContaining("it costs too much");
+        .hasMessageContaining("the expression is too expensive to evaluate");
   }
 
   @Test
   void noExpressionAllocatesAListOfAnySize() {
     assertThatThrownBy(() -> scope(0).holds("lists.range(2000000000).size() > 0"))
-        .hasMessageContaining("it costs too much");
+        .hasMessageContaining("the expression is too expensive to evaluate");
   }
 
   @ParameterizedTest

@@ -53,10 +53,12 @@ public final class AdoptedMachines implements HostAdopter {
                   .orElseThrow(
                       () ->
                           new Refused(
-                              "its Machine names no infrastructure template. Use a newer backup"));
+                              "the instance cannot be adopted, because its Machine does not record which"
+                                  + " infrastructure template it was created from. Restore from a newer backup"));
           if (MachineController.isControlPlane(machine) != host.node().controlPlane()) {
             throw new Refused(
-                "its Node's role does not match its Machine's. Wait until the Node has joined");
+                "the instance cannot be adopted, because its Node and its Machine disagree on whether it"
+                    + " is a control plane node or a worker. Wait until the Node has joined the cluster");
           }
           return host.withTemplate(template)
               .with(
@@ -159,7 +161,11 @@ public final class AdoptedMachines implements HostAdopter {
     ControlPlaneDesired controlPlane =
         snapshot
             .view(ControlPlaneDesired.class)
-            .orElseThrow(() -> new Refused("the cluster has no control plane. Use a newer backup"));
+            .orElseThrow(
+                () ->
+                    new Refused(
+                        "the control plane instance cannot be adopted, because the restored cluster has no"
+                            + " control plane object. Restore from a newer backup"));
     Meta owner = controlPlane.getMeta();
     return MachineCommands.machine(
         CreateMachine.newBuilder()

@@ -48,8 +48,10 @@ final class SetChoice {
             .toList();
     if (found.size() != 1) {
       throw new Refused(
-          ("its owner %s does not match exactly one MachineDeployment. Apply its"
-                  + " MachineDeployment, or wait until the instance has joined")
+          ("the instance's Machine belongs to MachineSet %s, whose name matches either no"
+                  + " MachineDeployment or more than one."
+                  + " Apply the MachineDeployment that created the instance, or wait until the instance has"
+                  + " joined the cluster")
               .formatted(set));
     }
     return found.get(0);

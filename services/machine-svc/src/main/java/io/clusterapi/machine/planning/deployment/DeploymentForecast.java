@@ -103,13 +103,15 @@ public final class DeploymentForecast implements MachineForecast<MachineDeployme
     List<String> reasons = RolloutReasons.of(deployment, set, snapshot.now());
     String text =
         reasons.isEmpty()
-            ? "MachineSet " + set.getMetadata().getName() + " is not the current set"
+            ? "MachineSet "
+                + set.getMetadata().getName()
+                + " is not the current MachineSet of its MachineDeployment"
             : String.join("; ", reasons);
     if (InPlaceRollout.isEligible(deployment, set, snapshot)) {
       return text + "; " + InPlaceUpdater.IN_PLANS;
     }
     return Deployments.isOnDelete(deployment)
-        ? text + "; with the OnDelete strategy, it is replaced only when you delete it"
+        ? text + "; with the OnDelete strategy, the Machine is replaced only when you delete it"
         : text;
   }
 

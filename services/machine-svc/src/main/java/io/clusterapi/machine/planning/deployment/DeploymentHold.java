@@ -262,7 +262,9 @@ final class DeploymentHold {
                 replicas.get(name(set)),
                 changed,
                 notes,
-                "held MachineDeployment wants " + desired + " replicas"));
+                "the MachineDeployment's rollout is on hold, but it is still scaled to "
+                    + desired
+                    + " replicas"));
     return new RolloutPlanner.Scaling(changed, notes);
   }
 

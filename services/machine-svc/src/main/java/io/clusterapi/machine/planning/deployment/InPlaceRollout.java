@@ -127,7 +127,9 @@ public final class InPlaceRollout {
     return java.util.Objects.equals(old.failureDomain, wanted.failureDomain)
             || Providers.isForeign(wanted.infrastructureRef)
         ? Optional.empty()
-        : Optional.of("an instance cannot change its failure domain");
+        : Optional.of(
+            "the new template has a different failure domain, and an existing instance cannot move"
+                + " between failure domains");
   }
 
   private static boolean areAlike(
@@ -395,7 +397,7 @@ public final class InPlaceRollout {
             next,
             Note.of(
                 MachineReason.InPlaceUpdating,
-                "the Machine moves from MachineSet %s to %s, and is updated in place",
+                "moving the Machine from MachineSet %s to MachineSet %s, to update it in place",
                 name(from),
                 name(to))));
   }

@@ -151,7 +151,8 @@ public final class MachineDeploymentController implements Controller<MachineDepl
                 adopted,
                 Note.of(
                     MachineReason.Adopted,
-                    "MachineDeployment %s adopts the MachineSet: it matches the selector and has no controller",
+                    "MachineDeployment %s adopts the MachineSet, which matches its selector and has no"
+                        + " controller owner reference",
                     deployment.getMetadata().getName())));
       }
     }
@@ -187,7 +188,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
               next,
               new Note(
                   MachineReason.TemplateChanged,
-                  "the deletion timeouts of its MachineDeployment have changed")));
+                  "updating the MachineSet, because the deletion timeouts of its MachineDeployment have changed")));
     }
   }
 
@@ -281,7 +282,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
                     deployment.getMetadata().getName())
                 : Note.of(
                     MachineReason.TemplateChanged,
-                    "the template of MachineDeployment %s changed, revision %d",
+                    "the template of MachineDeployment %s changed, so this MachineSet is created as revision %d",
                     deployment.getMetadata().getName(),
                     revision)));
   }
@@ -347,7 +348,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
             set.getMetadata().getName(),
             new Note(
                 MachineReason.TemplateChanged,
-                "updated in place to match its MachineDeployment, without a rollout"));
+                "the MachineSet is updated in place to match its MachineDeployment, without a rollout"));
   }
 
   /** Whether an old set has no Machines left and should have none. */

@@ -67,7 +67,14 @@ final class RolloutPlanner {
     Map<String, Note> notes = new LinkedHashMap<>();
     old.stream()
         .filter(set -> isRejected(deployment, set, machines))
-        .forEach(set -> scale(set, 0, wanted, notes, "the cloud has rejected its Machines"));
+        .forEach(
+            set ->
+                scale(
+                    set,
+                    0,
+                    wanted,
+                    notes,
+                    "the cloud has refused to create the instances for this MachineSet's Machines"));
     if (!wanted.isEmpty()) {
       return new Scaling(wanted, notes);
     }
@@ -76,7 +83,7 @@ final class RolloutPlanner {
         sets.stream().filter(Objects::isDeleting).mapToInt(RolloutPlanner::statusReplicas).sum();
     int oldTotal = leaving + old.stream().mapToInt(RolloutPlanner::peakReplicas).sum();
     if (oldTotal == 0) {
-      scale(current, desired, wanted, notes, "MachineDeployment wants " + desired + " replicas");
+      scale(current, desired, wanted, notes, "MachineDeployment needs " + desired + " replicas");
       return new Scaling(wanted, notes);
     }
     boolean onDelete = Deployments.isOnDelete(deployment);
@@ -89,7 +96,7 @@ final class RolloutPlanner {
           Math.min(desired, Deployments.specReplicas(current) + Math.max(0, room)),
           wanted,
           notes,
-          "rolling out, at most " + (desired + surge) + " Machines");
+          "the rollout allows at most " + (desired + surge) + " Machines in total, old and new");
     }
     if (onDelete) {
       shrinkOnDelete(old, current, desired, wanted, notes);
@@ -126,7 +133,7 @@ final class RolloutPlanner {
     for (MachineSet set : largest) {
       int next = Math.max(0, Deployments.specReplicas(set) + change);
       change -= next - Deployments.specReplicas(set);
-      scale(set, next, wanted, notes, "paused MachineDeployment wants " + desired + " replicas");
+      scale(set, next, wanted, notes, "paused MachineDeployment needs " + desired + " replicas");
     }
     return new Scaling(wanted, notes);
   }
@@ -198,7 +205,9 @@ final class RolloutPlanner {
           left.get(set.getMetadata().getName()),
           wanted,
           notes,
-          "rolling out, at least " + (desired - unavailable) + " Machines stay available");
+          "the rollout removes old Machines, while keeping at least "
+              + (desired - unavailable)
+              + " Machines available");
     }
   }
 

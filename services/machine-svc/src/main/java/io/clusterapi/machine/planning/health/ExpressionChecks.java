@@ -190,7 +190,9 @@ final class ExpressionChecks {
             ? new Run(
                 answers,
                 false,
-                Optional.of("the reason or the transition time of a condition is not reported"))
+                Optional.of(
+                    "the expression tests a condition's reason or transition time, but the condition does"
+                        + " not report that value"))
             : new Run(answers, unhealthy, Optional.empty());
       } catch (CelFailure | LimitExceeded e) {
         return new Run(answers, false, Optional.of(String.valueOf(e.getMessage())));

@@ -235,7 +235,8 @@ public final class MachineHealthCheckController implements Controller<MachineHea
           Conditions.of(EVALUATED, true, MachineReason.ExpressionsEvaluated.name(), ""));
     } else {
       String message =
-          "An expression has no result for %d of the Machines, so it marks none of them. %s"
+          ("A health check expression cannot be evaluated for %d of the Machines, so it does not"
+                  + " mark those Machines as unhealthy. %s")
               .formatted(problems.size(), problems.get(0));
       setCondition(
           check,

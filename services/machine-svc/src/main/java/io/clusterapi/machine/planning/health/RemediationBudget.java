@@ -49,8 +49,8 @@ record RemediationBudget(int left, String objection) {
    */
   static String restriction(MachineHealthCheck check) {
     MachineHealthCheckSpec.TriggerIf trigger = check.getSpec().remediation.triggerIf;
-    return ("Not remediated: MachineHealthCheck %s remediates only while %s of its Machines"
-            + " are unhealthy")
+    return ("Not remediated: MachineHealthCheck %s remediates only while %s of its Machines are"
+            + " unhealthy (spec.remediation.triggerIf)")
         .formatted(
             check.getMetadata().getName(),
             trigger.unhealthyInRange != null

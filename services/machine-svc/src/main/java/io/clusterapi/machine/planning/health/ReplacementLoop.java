@@ -37,8 +37,8 @@ record ReplacementLoop(PlanningScope<MachineHealthCheck, HealthCheckMemory> scop
       remember(0);
     } else if (suspected) {
       String message =
-          "The replacements of unhealthy Machines fail too: no new Machine has passed the health"
-              + " check since "
+          "The replacements for unhealthy Machines are also failing: no new Machine has passed the"
+              + " health check since "
               + Instant.ofEpochMilli(scope.memory().failingSince());
       status.conditions =
           Conditions.set(

@@ -134,7 +134,8 @@ public final class MachineConditions {
     String type = "InfrastructureReady";
     String kind = machine.getSpec().infrastructureRef.kind;
     if (PoolHost.isOfPool(machine) && summary.host().isEmpty()) {
-      return Conditions.of(type, false, Referenced.DELETED, kind + " does not list the instance");
+      return Conditions.of(
+          type, false, Referenced.DELETED, kind + " does not list this Machine's instance");
     }
     if (isHostUnserved(machine, summary)) {
       return Conditions.of(

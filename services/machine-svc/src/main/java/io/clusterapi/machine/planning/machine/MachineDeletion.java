@@ -82,7 +82,10 @@ public final class MachineDeletion {
     rememberNode(scope);
     if (awaitsAdoptedNode(scope)) {
       setDeleting(
-          scope, MachineReason.Deleting, "Waiting for the adopted instance's Node to be reported");
+          scope,
+          MachineReason.Deleting,
+          "Waiting to find this Machine's Node in the workload cluster, because the Machine was"
+              + " created for an existing instance");
       return;
     }
     boolean needsNodeCleanup = needsNodeCleanup(scope);
@@ -274,7 +277,7 @@ public final class MachineDeletion {
             "releasing %s %s%s",
             machine.getSpec().infrastructureRef.kind,
             machine.getSpec().infrastructureRef.name,
-            again ? " again: its deletion has not begun" : ""));
+            again ? " again, because its deletion has not begun" : ""));
     scope.remember(memory.withHostReturnedAt(scope.now().toEpochMilli()));
     scope.wakeAt(releaseRequest(scope.memory()).due(scope.now()));
   }
@@ -412,11 +415,11 @@ public final class MachineDeletion {
   }
 
   private static String hooksMessage(Machine machine, String prefix) {
-    return "Waiting for hooks to be removed: "
+    return "Waiting for these deletion hook annotations to be removed from the Machine: "
         + String.join(
             ", ",
             Objects.annotations(machine).keySet().stream()
-                .filter(key -> key.equals(prefix) || key.startsWith(prefix + "/"))
+                .filter((key) -> key.equals(prefix) || key.startsWith(prefix + "/"))
                 .sorted()
                 .toList());
   }

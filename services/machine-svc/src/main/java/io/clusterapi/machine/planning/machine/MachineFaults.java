@@ -66,7 +66,7 @@ public final class MachineFaults {
             any ->
                 Fault.of(
                     Fault.VERSION_MISMATCH,
-                    "Its image has kubelet %s, but spec.version is %s"
+                    "The Machine's image has kubelet %s, but spec.version is %s"
                         .formatted(
                             machine.getStatus().nodeInfo.getKubeletVersion(),
                             machine.getSpec().version)));

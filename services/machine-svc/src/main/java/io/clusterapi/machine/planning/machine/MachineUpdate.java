@@ -72,8 +72,8 @@ public final class MachineUpdate {
   /** The message of the condition UpToDate while it is true. */
   static String describeResidue(Machine machine) {
     return Objects.annotations(machine).containsKey(InPlaceMarks.DIRTY)
-        ? "The last in-place update ended with CompletedButDirty, so the instance may differ from"
-            + " its spec"
+        ? "The instance may differ from the Machine's spec, because the update extension reported"
+            + " the status CompletedButDirty for the last in-place update"
         : "";
   }
 
@@ -185,7 +185,7 @@ public final class MachineUpdate {
       scope.because(
           new Note(
               MachineReason.InPlaceUpdating,
-              "the infrastructure machine and the bootstrap configuration are updated"));
+              "the specs of the infrastructure machine and the bootstrap configuration have been updated"));
     }
     return step;
   }
@@ -202,7 +202,8 @@ public final class MachineUpdate {
       Objects.setAnnotation(scope.object(), InPlaceMarks.DIRTY, dirty ? "" : null);
       scope.because(
           new Note(
-              MachineReason.InPlaceUpdating, "the extension has finished updating the Machine"));
+              MachineReason.InPlaceUpdating,
+              "the update extension has finished updating the Machine in place"));
     }
     return step;
   }

@@ -48,7 +48,7 @@ public final class MemberDeletionGuard {
           machine,
           scope.now(),
           MachineReason.Deleting,
-          "Waiting for the control plane to check whether it needs this Machine");
+          "Waiting for the control plane to check whether this Machine can be deleted safely");
     } else {
       return false;
     }

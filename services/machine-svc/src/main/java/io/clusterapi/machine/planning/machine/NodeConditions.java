@@ -19,7 +19,8 @@ import java.util.Optional;
 /** Computes the conditions NodeReady and NodeHealthy of a Machine. */
 final class NodeConditions {
   private static final String PROVIDER_ID_HINT =
-      "it is set by the cluster's cloud controller manager, or by the kubelet's --provider-id";
+      "a Node's spec.providerID is set by the cluster's cloud controller manager, or by the"
+          + " kubelet's --provider-id";
 
   /** The last state of a Node counts for this long after the link to its cluster broke. */
   private static final Duration REMOTE_GRACE = Duration.ofMinutes(5);

@@ -78,8 +78,9 @@ public record PoolHost(PoolInstancesObserved pool, PoolInstance instance) {
                 host.filter(found -> found.instance().getOutdated())
                     .map(
                         found ->
-                            machine.getSpec().infrastructureRef.kind
-                                + " or the bootstrap configuration has changed"))
+                            "the pool's "
+                                + machine.getSpec().infrastructureRef.kind
+                                + " or bootstrap configuration has changed since this instance was created"))
         .stream()
         .toList();
   }

@@ -21,9 +21,13 @@ public record MachineBatch(int size, Optional<Limit> limit) {
         7_500,
         "a Cluster can have at most %d Machines; lower spec.replicas or use another Cluster"),
     STARTING_OF_SET(
-        200, "at most %d Machines of a MachineSet can wait for their instances at a time"),
+        200,
+        "at most %d Machines of a MachineSet can be waiting for their instances at a time; more"
+            + " are created as those instances start"),
     STARTING_OF_CLUSTER(
-        1_000, "at most %d Machines of a Cluster can wait for their instances at a time");
+        1_000,
+        "at most %d Machines of a Cluster can be waiting for their instances at a time; more are"
+            + " created as those instances start");
 
     private final int max;
     private final String message;

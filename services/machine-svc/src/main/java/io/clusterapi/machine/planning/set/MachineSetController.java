@@ -145,7 +145,8 @@ public final class MachineSetController implements Controller<MachineSet> {
               machine,
               Note.of(
                   MachineReason.Adopted,
-                  "MachineSet %s adopts the Machine: it matches the selector and has no controller",
+                  "MachineSet %s is adopting the Machine, which matches the MachineSet's selector and has"
+                      + " no controller owner reference",
                   set.getMetadata().getName())));
     }
     return all.controlledBy(set).and(Machines.of(adopted));
@@ -167,7 +168,7 @@ public final class MachineSetController implements Controller<MachineSet> {
               next,
               Note.of(
                   MachineReason.TemplateChanged,
-                  "updated in place to match MachineSet %s",
+                  "updating the Machine in place to match MachineSet %s",
                   set.getMetadata().getName())));
     }
   }
@@ -225,7 +226,7 @@ public final class MachineSetController implements Controller<MachineSet> {
         deleteMachine(
             machine,
             MachineReason.ScalingDown,
-            "MachineSet %s has %d Machines, wants %d"
+            "MachineSet %s has %d Machines, but needs %d"
                 .formatted(set.getMetadata().getName(), machines.count(), desired),
             scope);
       }
@@ -255,7 +256,7 @@ public final class MachineSetController implements Controller<MachineSet> {
               spread.place(machine),
               Note.of(
                   MachineReason.ScalingUp,
-                  "MachineSet %s has %d Machines, wants %d",
+                  "MachineSet %s has %d Machines, but needs %d",
                   set.getMetadata().getName(),
                   existing + i,
                   desired(set))));

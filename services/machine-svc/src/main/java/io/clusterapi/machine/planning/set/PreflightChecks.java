@@ -121,7 +121,7 @@ public final class PreflightChecks {
           ? findManagedUpgrade(controlPlane, snapshot)
               .map(
                   running ->
-                      "%s is upgrading to %s, it runs %s"
+                      "%s is upgrading to %s, and still runs %s"
                           .formatted(name, controlPlane.getVersion(), running))
           : Optional.of(name + " is provisioning");
     }
@@ -136,7 +136,7 @@ public final class PreflightChecks {
         .filter(any -> !held)
         .map(
             machine ->
-                "%s is upgrading to %s, its Machine %s has %s"
+                "%s is upgrading to %s, and its Machine %s still runs %s"
                     .formatted(
                         name,
                         controlPlane.getVersion(),
@@ -198,7 +198,8 @@ public final class PreflightChecks {
         .filter(any -> bootstrap != null && bootstrap.kind.startsWith("KubeadmConfig"))
         .map(
             any ->
-                "kubeadm of version %s cannot join a control plane of version %s"
+                ("a worker that uses kubeadm %s cannot join a control plane of version %s: the minor"
+                        + " versions must match")
                     .formatted(set.getSpec().template.spec.version, controlPlane.getVersion()));
   }
 
@@ -214,7 +215,8 @@ public final class PreflightChecks {
         .filter(any -> !RolloutGate.isWaiting(snapshot))
         .map(
             version ->
-                "version %s differs from the control plane's version %s; the topology upgrades these workers first"
+                ("version %s differs from the control plane's version %s; the Cluster's topology must"
+                        + " upgrade these workers first")
                     .formatted(version, controlPlane.getVersion()));
   }
 

@@ -61,7 +61,8 @@ public final class TemplateHold {
   public static Optional<String> describe(HasMetadata object) {
     return TopologyFinalizer.isDue(object)
         ? Optional.of(
-            "Waiting for the topology to delete its templates; see the Cluster's condition TopologyReconciled")
+            "Waiting for the topology controller to delete this object's templates; see the"
+                + " Cluster's condition TopologyReconciled")
         : Optional.empty();
   }
 }

@@ -285,7 +285,7 @@ class InPlaceRolloutTest {
     world.cluster.stumble(
         operationOf(world.deployment()),
         "InPlaceUpdateFailed",
-        "expected one handler, found a.x, b.y");
+        "expected exactly one in-place update handler, found a.x, b.y");
     change(spec -> spec.replicas = 3);
     world.settle();
 

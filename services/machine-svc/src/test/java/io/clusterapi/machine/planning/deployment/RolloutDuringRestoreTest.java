@@ -38,7 +38,7 @@ class RolloutDuringRestoreTest {
     edit(spec -> spec.template.spec.infrastructureRef.name = "larger");
 
     assertThat(Conditions.message(world.deployment().getStatus().conditions, "RollingOut"))
-        .startsWith("Waiting for the end of EtcdRestore ");
+        .matches("(?s)Waiting for EtcdRestore \\S+ to finish.*");
 
     world.publish(world.restoreEtcd(false));
     world.reactUntilQuiet();

@@ -148,7 +148,7 @@ class MachineControllerTest extends MachineFixture {
     world.cluster.reconcile();
     assertThat(message("NodeHealthy"))
         .endsWith(
-            "aws:///m to exist; 1 Node has no providerID: it is set by the cluster's cloud"
+            "aws:///m to exist; 1 Node has no providerID: a Node's spec.providerID is set by the cluster's cloud"
                 + " controller manager, or by the kubelet's --provider-id");
     assertThat(world.cluster.reconcile().isIdle()).isTrue();
   }

@@ -60,7 +60,7 @@ class PreflightChecksTest {
     workers(null);
     assertThat(world.machines()).hasSize(1);
     assertThat(scalingUp())
-        .contains("kcp is upgrading to v1.34.0, its Machine cp-v1.33.5 has v1.33.5");
+        .contains("kcp is upgrading to v1.34.0, and its Machine cp-v1.33.5 still runs v1.33.5");
     assertThat(world.cluster.reconcile().nextWake()).isEmpty();
     react(member("v1.34.0"));
     assertThat(world.machines()).hasSize(2);
@@ -74,8 +74,8 @@ class PreflightChecksTest {
       delimiter = '|',
       value = {
         "v1.33.5 | KubernetesVersionSkew,KubeadmVersionSkew | v1.34.0 is newer than",
-        "v1.35.0 | KubeadmVersionSkew | kubeadm of version v1.34.0 cannot join",
-        "v1.37.0 | KubeadmVersionSkew | kubeadm of version v1.34.0 cannot join",
+        "v1.35.0 | KubeadmVersionSkew | a worker that uses kubeadm v1.34.0 cannot join",
+        "v1.37.0 | KubeadmVersionSkew | a worker that uses kubeadm v1.34.0 cannot join",
         "v1.38.0 | KubernetesVersionSkew,KubeadmVersionSkew | more than 3 minor versions older"
       })
   void theVersionOfAWorkerFitsTheControlPlane(String version, String checks, String why) {
@@ -197,7 +197,7 @@ class PreflightChecksTest {
     var observed = ControlPlaneObserved.newBuilder().setMeta(plane).setCounts(new ReplicaCounts());
     world.cluster.publish(observed.setVersion("v1.33.0").build());
     workers(null);
-    assertThat(scalingUp()).contains("is upgrading to v1.34.0, it runs v1.33.0");
+    assertThat(scalingUp()).contains("is upgrading to v1.34.0, and still runs v1.33.0");
 
     world.publish(observed.setVersion("v1.34.0").build());
     world.react();
@@ -258,7 +258,7 @@ class PreflightChecksTest {
     world.cluster.publish(observed.setVersion("v1.34.1+k0s.0").build());
     world.cluster(null, DeletionStage.NONE, true);
     workers(null);
-    assertThat(scalingUp()).contains("pods is upgrading to v1.34.2, it runs v1.34.1+k0s.0");
+    assertThat(scalingUp()).contains("pods is upgrading to v1.34.2, and still runs v1.34.1+k0s.0");
 
     ControlPlaneObserved upgraded = observed.setVersion("v1.34.2+k0s.0").build();
     world.cluster.publish(upgraded);

@@ -58,6 +58,6 @@ public final class BalancerSubnetDriver extends LookedUpDriver {
                                         "%s.subnets"
                                             .formatted(Balancer.ofPart(attempt.key()).field()),
                                         "the VPC %s has no subnet %s".formatted(vpc, id))
-                                    .fix("correct the list"))));
+                                    .fix("correct the list of subnets"))));
   }
 }

@@ -111,6 +111,7 @@ public final class AwsAccountProbe implements AccountProbe {
    */
   private AccountIdentity describe(String number, Principals.Caller caller) {
     AwsSettings settings = calls.settings();
+    // The name is stored and compared, so its wording must not change.
     String name =
         number != null
             ? "AWS account " + number

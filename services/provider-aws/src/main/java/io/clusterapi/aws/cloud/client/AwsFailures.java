@@ -204,10 +204,11 @@ public final class AwsFailures {
         return exception(
             Category.UNAUTHORIZED,
             "",
-            Diagnosis.of("%s needs AWS credentials and found none".formatted(action))
+            Diagnosis.of(
+                    "%s failed, because the provider found no AWS credentials".formatted(action))
                 .fix(
-                    "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile or a role for the"
-                        + " provider"),
+                    "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the provider's environment, or give"
+                        + " the provider an AWS profile or an IAM role"),
             Optional.empty(),
             failure);
       }
@@ -217,7 +218,7 @@ public final class AwsFailures {
         "",
         Diagnosis.of(
                 "%s got no response from AWS%s".formatted(action, PlainWords.inBrackets(failure)))
-            .meanwhile("the provider checks the result before it tries again"),
+            .meanwhile("the provider checks whether the call took effect before it tries again"),
         Optional.empty(),
         failure);
   }

@@ -87,7 +87,7 @@ public final class ProxiedHttpClient implements SdkHttpClient {
   static Proxy httpOnly(Proxy proxy) {
     if (proxy.type() != Proxy.Type.HTTP) {
       throw new IllegalArgumentException(
-          "The environment configures the %s, but provider-aws supports only HTTP proxies"
+          "The provider's environment configures the proxy %s, but provider-aws supports only HTTP proxies"
               .formatted(proxy));
     }
     return proxy;

@@ -102,6 +102,7 @@ final class AwsAuth {
     }
     throw new WorkloadException(
         WorkloadException.Problem.OTHER,
-        "%s of ConfigMap kube-system/aws-auth is not a YAML list: correct it".formatted(list));
+        "The key %s in the workload cluster's ConfigMap kube-system/aws-auth is not a YAML list: correct it"
+            .formatted(list));
   }
 }

@@ -130,7 +130,8 @@ final class EksAccessEntryDriver implements PartDriver {
     if (!type(attempt).equals(found.type())) {
       throw AwsFailures.exception(
           Category.INVALID,
-          "spec.accessEntries: the entry of %s has the type %s, which EKS cannot change: remove the entry, and then add it again"
+          ("spec.accessEntries: the access entry for %s already exists with the type %s, and EKS"
+                  + " cannot change the type: remove the entry and apply, then add it again")
               .formatted(entry.principalARN, found.type()));
     }
     List<String> groups = Objects.requireNonNullElse(entry.kubernetesGroups, List.of());

@@ -91,9 +91,9 @@ final class EksKubeconfigDriver extends KubeconfigDriver {
               if (found == null || !EksDriver.isMine(found.cluster().tags(), attempt)) {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
-                    ("spec.identityRef: the identity's AWS account has no EKS cluster %s"
-                            + " that belongs to this object, so the provider issues no token: use an"
-                            + " identity for the cluster's account")
+                    ("spec.identityRef: the identity's AWS account has no EKS cluster %s that belongs to this"
+                            + " object, so the provider cannot issue a kubeconfig token: use an identity for the"
+                            + " account that contains the cluster")
                         .formatted(name));
               }
               seenIn.put(attempt.owner().mark(), attempt.account());

@@ -52,7 +52,7 @@ public final class EksNameDriver extends LookedUpDriver {
         Category.ALREADY_EXISTS,
         Diagnosis.at(
                 "spec.eksClusterName",
-                "EKS already has a cluster %s, which does not belong to this object"
+                "EKS already has a cluster named %s, which does not belong to this object"
                     .formatted(name))
             .fix("create the AWSManagedControlPlane with another name"));
   }
@@ -82,8 +82,9 @@ public final class EksNameDriver extends LookedUpDriver {
                     Category.ALREADY_EXISTS,
                     Diagnosis.at(
                             "spec.eksClusterName",
-                            ("another namespace has a cluster %s in this AWS account, and an EKS token for"
-                                    + " that name is valid in every region")
+                            ("a Cluster in another namespace already uses the EKS cluster name %s in this AWS account."
+                                    + " EKS tokens are tied to the name and not to the region, so one token would give access"
+                                    + " to both clusters")
                                 .formatted(name))
                         .fix("create the AWSManagedControlPlane with another name"));
               }

@@ -76,9 +76,9 @@ final class EksNodeRoleDriver extends EksDriver {
               if (!admitsNodes(entry)) {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
-                    ("spec.accessEntries: workers with the role %s need an entry of the"
-                            + " type ec2_linux, found %s: remove that entry, so that the provider"
-                            + " can create the correct one")
+                    ("spec.accessEntries: workers with the IAM role %s need an access entry of type"
+                            + " ec2_linux, but the role's entry has the type %s: remove that entry, so that the"
+                            + " provider can create the correct one")
                         .formatted(role, entry.type().toLowerCase(Locale.ROOT)));
               }
             })
@@ -135,7 +135,8 @@ final class EksNodeRoleDriver extends EksDriver {
               if (!mapped) {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
-                    "spec.iamAuthenticatorConfig: workers with the role %s need the group %s, which its entry in aws-auth lacks: add the group, or remove that entry"
+                    ("spec.iamAuthenticatorConfig: workers with the role %s need the group %s, which is"
+                            + " missing from the role's entry in aws-auth: add the group, or remove that entry")
                         .formatted(role, EksWorkers.NODES));
               }
             })
@@ -176,7 +177,9 @@ final class EksNodeRoleDriver extends EksDriver {
             found
                 ? Sighting.of(part.id(), Presence.READY, Map.of())
                 : Sighting.drift(
-                    part.id(), Map.of(), "the IAM role is not authorized to register Nodes"));
+                    part.id(),
+                    Map.of(),
+                    "the workers' IAM role is not authorized to register Nodes in the EKS cluster"));
   }
 
   /**
@@ -224,9 +227,9 @@ final class EksNodeRoleDriver extends EksDriver {
             () ->
                 AwsFailures.exception(
                     Category.UNAUTHORIZED,
-                    ("iamInstanceProfile: the provider has no permission to read the"
-                            + " instance profile %s, and found no IAM role of that name: allow"
-                            + " iam:GetInstanceProfile")
+                    ("iamInstanceProfile: the provider has no permission to read the instance profile %s, and"
+                            + " found no IAM role of the same name to use instead: allow iam:GetInstanceProfile in the"
+                            + " provider's IAM policy")
                         .formatted(profile)));
   }
 

@@ -162,7 +162,7 @@ final class EksSettingsDriver extends EksDriver {
                           Sighting.drift(
                               part.id(),
                               attributes(cluster, ""),
-                              "the EKS cluster differs from the spec and needs the call "
+                              "the EKS cluster differs from the spec; the provider will correct it by calling "
                                   + step.action()))
                   .orElseGet(
                       () ->

@@ -114,9 +114,9 @@ public final class OwnRoleDriver implements PartDriver {
             failure ->
                 AwsFailures.exception(
                     Category.ALREADY_EXISTS,
-                    ("spec.roleName: the role %s exists, and the provider attaches policies"
-                            + " only to a role that it created: leave out roleAdditionalPolicies, or"
-                            + " create the object again without roleName")
+                    ("spec.roleName: the provider cannot attach policies to the existing role %s, because it"
+                            + " did not create that role. Remove roleAdditionalPolicies, or create the object again"
+                            + " without roleName")
                         .formatted(wanted.name())));
   }
 
@@ -125,7 +125,9 @@ public final class OwnRoleDriver implements PartDriver {
       if (allowed.stream().noneMatch(entry -> covers(entry, policy))) {
         throw AwsFailures.exception(
             Category.INVALID,
-            "spec.roleAdditionalPolicies: the provider's setting capi.aws.role-policies does not list %s: ask the administrator to list it, or leave it out"
+            ("spec.roleAdditionalPolicies: the policy %s is not allowed by the provider's setting"
+                    + " capi.aws.role-policies: ask the administrator to add the policy to that setting, or"
+                    + " remove it from this field")
                 .formatted(policy));
       }
     }

@@ -42,9 +42,9 @@ public final class RoleDriver extends LookedUpDriver {
                     Category.NOT_YET,
                     Diagnosis.at("spec.roleName", "the IAM role %s does not exist".formatted(name))
                         .fix(
-                            "create it, for example with clusterawsadm, which creates the default roles"
-                                + " of node groups and Fargate only if eks.managedMachinePool.disable and"
-                                + " eks.fargate.disable are false")))
+                            "create the role, for example with clusterawsadm."
+                                + " That tool creates the default roles for node groups and Fargate only if its settings"
+                                + " eks.managedMachinePool.disable and eks.fargate.disable are false")))
         .map(answer -> Optional.of(answer.role().arn()));
   }
 }

@@ -97,7 +97,8 @@ public final class AwsImageSource implements ImageSource {
               if (found.isEmpty()) {
                 throw AwsFailures.exception(
                     Category.NOT_YET,
-                    "The SSM parameter %s names no available image".formatted(parameter));
+                    "The SSM parameter %s does not refer to an available image"
+                        .formatted(parameter));
               }
               Image recommended = found.get(0);
               return new ImageSearch(calls, account, image)
@@ -131,7 +132,8 @@ public final class AwsImageSource implements ImageSource {
                         () ->
                             AwsFailures.exception(
                                 Category.INVALID,
-                                "%s is not offered in %s".formatted(type, account.scope()))))
+                                "The instance type %s is not offered in %s"
+                                    .formatted(type, account.scope()))))
         .invoke(processor -> processors.put(place, processor));
   }
 

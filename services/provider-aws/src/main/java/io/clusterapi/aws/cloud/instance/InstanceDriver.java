@@ -186,8 +186,8 @@ public final class InstanceDriver extends Ec2Driver {
               if (!absences.believed(attempt.token())) {
                 throw AwsFailures.exception(
                     Category.UNKNOWN_OUTCOME,
-                    ("An earlier RunInstances call for %s had different parameters: the"
-                            + " provider searches for that instance before it launches another one")
+                    ("An earlier RunInstances call for %s used different parameters and may have launched an"
+                            + " instance: the provider searches for that instance before it launches another one")
                         .formatted(attempt.owner().name()));
               }
               String token =

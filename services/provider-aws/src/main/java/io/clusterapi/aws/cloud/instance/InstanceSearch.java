@@ -117,7 +117,8 @@ public final class InstanceSearch {
               "spec.subnet",
               instance.search().subnet(),
               instance.search().vpc(),
-              "correct the filters in a new template. Subnets reserved for Pods are ignored");
+              "correct the subnet filters in a new template."
+                  + " The filters never match subnets that are reserved for Pods");
     }
     List<Subnet> found =
         usable.stream()
@@ -133,13 +134,15 @@ public final class InstanceSearch {
     throw named
         ? AwsFailures.exception(
             Category.INVALID,
-            "spec.subnet.id: %s is in %s, but the Machine's failure domain is %s: use a new template without spec.subnet, or with filters that match a subnet in each zone, and delete this Machine"
+            ("spec.subnet.id: subnet %s is in zone %s, but the Machine's failure domain is %s: use a"
+                    + " new template without spec.subnet, or with filters that match a subnet in each zone,"
+                    + " and delete this Machine")
                 .formatted(instance.subnet(), zones, zone.orElseThrow()))
         : AwsFailures.exception(
             Category.NOT_YET,
-            ("spec.subnet.filters: the Machine must run in %s, but the matching subnets are"
-                    + " in %s: make a subnet in that zone match the filters, or correct the filters"
-                    + " in a new template")
+            ("spec.subnet.filters: the Machine must run in zone %s, but the filters match only"
+                    + " subnets in %s. Make a subnet in the Machine's zone match the filters, or correct the"
+                    + " filters in a new template")
                 .formatted(zone.orElseThrow(), zones));
   }
 

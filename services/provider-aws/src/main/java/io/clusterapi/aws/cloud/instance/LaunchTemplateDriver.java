@@ -253,14 +253,14 @@ public final class LaunchTemplateDriver implements PartDriver {
     }
     return InstanceUserData.limited(
         data.length > UserData.LIMIT ? UserData.gzip(data) : data,
-        "move large files into the image");
+        "move large files from the bootstrap configuration into the machine image");
   }
 
   private static CloudException otherFormat() {
     return AwsFailures.exception(
         Category.INVALID,
-        "spec.ignition is set, but the bootstrap data has another format: set format to ignition in"
-            + " the KubeadmConfig, or leave out spec.ignition");
+        "spec.ignition is set, but the bootstrap data is not in Ignition format: set format to"
+            + " ignition in the KubeadmConfig, or leave out spec.ignition");
   }
 
   @Override

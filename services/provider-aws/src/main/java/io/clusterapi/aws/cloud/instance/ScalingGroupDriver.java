@@ -104,8 +104,8 @@ public final class ScalingGroupDriver implements PartDriver {
     if (wanted.subnets().isEmpty()) {
       throw AwsFailures.exception(
           Category.NOT_YET,
-          "The cluster has no suitable subnet: the pool's zones must be among those that"
-              + " the AWSCluster lists");
+          "The cluster has no subnet for this pool: configure the pool to use only availability"
+              + " zones in which the AWSCluster has subnets");
     }
     return calls
         .autoScaling(

@@ -126,10 +126,9 @@ final class ExistingVpc {
         Category.NOT_YET,
         Diagnosis.at(
                 "spec.network.vpc.ipv6",
-                ("expected an IPv4 and an IPv6 range in the VPC and in each subnet, found only"
-                        + " one in %s")
+                "the VPC and each subnet need both an IPv4 and an IPv6 range, but %s has only one of the two"
                     .formatted(id))
-            .fix("add the other range in AWS"));
+            .fix("add the missing IPv4 or IPv6 range in AWS"));
   }
 
   private Uni<List<Subnet>> subnets(
@@ -155,12 +154,12 @@ final class ExistingVpc {
                     Category.NOT_YET,
                     Diagnosis.at(
                             "spec.network.subnets",
-                            "expected %s in VPC %s, found only %s"
+                            "expected the subnets %s in VPC %s, found only %s"
                                 .formatted(
                                     missing,
                                     vpc,
                                     answer.subnets().stream().map(Subnet::subnetId).toList()))
-                        .fix("correct the list"));
+                        .fix("correct the list of subnets"));
               }
               return found;
             });

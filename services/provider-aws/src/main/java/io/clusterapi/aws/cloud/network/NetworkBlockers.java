@@ -134,7 +134,8 @@ final class NetworkBlockers {
                                 : CleanupAnnotations.SECURITY_GROUP))
                 .isPresent();
     return kept
-        ? "the annotation %s or %s keeps it; remove the annotation, or run %s"
+        ? ("the annotation %s or %s prevents the provider from deleting this resource; remove the"
+                + " annotation, or run %s")
             .formatted(
                 CleanupAnnotations.ENABLED,
                 CleanupAnnotations.TASKS,

@@ -44,15 +44,16 @@ final class RemainingVolumes {
         .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
         .recoverWithItem(
             found.withGap(
-                "The volumes of the cluster's workloads remain in the cloud, and are not listed. To list"
-                    + " them, the provider needs ec2:DescribeVolumes, from the policy feature deletion-preview."));
+                "The EBS volumes of the cluster's workloads will remain in AWS, but cannot be listed here."
+                    + " To list them, the provider needs the permission ec2:DescribeVolumes, which is in the"
+                    + " deletion-preview feature of its IAM policy."));
   }
 
   private static CloudResource describe(Volume volume) {
     Map<String, String> tags = NetworkContents.asMap(volume.tags());
     String claim =
         tags.containsKey(CLAIM + "name")
-            ? ", of PersistentVolumeClaim %s/%s"
+            ? ", used for PersistentVolumeClaim %s/%s"
                 .formatted(tags.getOrDefault(CLAIM + "namespace", ""), tags.get(CLAIM + "name"))
             : "";
     return new CloudResource("aws/volume", volume.volumeId(), volume.size() + " GiB" + claim);

@@ -289,7 +289,7 @@ public final class RouteTableDriver extends Ec2Driver {
                 Sighting.drift(
                     seen.id(),
                     Map.of(),
-                    "The route in %s to %s has an unexpected target"
+                    "In route table %s, the route to %s has an unexpected target"
                         .formatted(seen.id(), route.getKey())))
         .orElseGet(() -> Sighting.of(seen.id(), seen.presence(), Map.of()).proving(seen.proven()));
   }

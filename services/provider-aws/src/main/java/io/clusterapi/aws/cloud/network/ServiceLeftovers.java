@@ -71,7 +71,7 @@ final class ServiceLeftovers {
                     describe(
                         one,
                         ownNetwork && one.type() != Type.TARGET_GROUP
-                            ? "it blocks the deletion of the VPC"
+                            ? "this resource blocks the deletion of the VPC"
                             : ""))
             .toList());
   }
@@ -120,7 +120,8 @@ final class ServiceLeftovers {
   private CloudException changed() {
     return AwsFailures.exception(
         Category.NOT_YET,
-        "Load balancers in %s were deleted while the provider was listing them: it will retry"
+        ("Load balancers in %s were deleted while the provider was listing them; the provider"
+                + " will list them again")
             .formatted(vpc));
   }
 

@@ -35,10 +35,10 @@ final class VpcGuests {
           Category.NOT_YET,
           Diagnosis.at(
                   "spec.network.vpc.id",
-                  "%s belongs to a cluster that is also named %s".formatted(vpc, name))
+                  "VPC %s belongs to another cluster that is also named %s".formatted(vpc, name))
               .fix(
-                  ("create this cluster again with another name. If that cluster no longer exists,"
-                          + " remove the tag %s from the VPC instead")
+                  ("create this cluster again with another name."
+                          + " If the other cluster no longer exists, remove the tag %s from the VPC instead")
                       .formatted(AwsTags.OWNER_UID)));
     }
   }

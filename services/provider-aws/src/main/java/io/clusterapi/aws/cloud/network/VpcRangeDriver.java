@@ -76,7 +76,7 @@ public final class VpcRangeDriver implements PartDriver {
               if (!state.equals("associated")) {
                 throw AwsFailures.exception(
                     PRESENT.contains(state) ? Category.NOT_YET : Category.NOT_FOUND,
-                    "The range %s of the VPC is %s"
+                    "The range %s is not associated with the VPC: its state in AWS is \"%s\""
                         .formatted(attempt.parameters(Params.VpcRange.class).cidr(), state));
               }
               return PartOutcome.ready(id, Map.of());

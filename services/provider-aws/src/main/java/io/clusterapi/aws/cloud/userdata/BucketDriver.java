@@ -157,9 +157,10 @@ public final class BucketDriver implements PartDriver {
         AwsFailures.exception(
             Category.ALREADY_EXISTS,
             (strangers.stream().allMatch(BucketMark::namesNoNamespace)
-                    ? "spec.s3Bucket.name: the bucket %s is used by another cluster whose"
-                        + " ownership marker, written by an earlier release, has no namespace:"
-                        + " upgrade and unpause that cluster, or choose another name"
+                    ? "spec.s3Bucket.name: the bucket %s is used by another cluster, and the provider cannot"
+                        + " tell whether that cluster is in the same namespace, because an earlier release did not"
+                        + " record it. Upgrade and unpause that cluster so that its namespace is recorded, or"
+                        + " choose another bucket name"
                     : "spec.s3Bucket.name: the bucket %s belongs to a cluster in another"
                         + " namespace: choose another name")
                 .formatted(own.bucket()));
@@ -294,7 +295,9 @@ public final class BucketDriver implements PartDriver {
                     ? Collateral.of(
                         List.of(
                             new CloudResource(
-                                kind(), mark.bucket(), "unless it has objects of others")),
+                                kind(),
+                                mark.bucket(),
+                                "the bucket is deleted only if it contains nothing but this cluster's objects")),
                         List.of())
                     : Collateral.NONE);
   }

@@ -112,7 +112,7 @@ public final class InstanceUserData {
   private static CloudException otherFormat() {
     return AwsFailures.exception(
         Category.INVALID,
-        "spec.ignition is set, but the bootstrap data has another format: set format to ignition in"
-            + " the KubeadmConfig, or leave out spec.ignition in a new template");
+        "spec.ignition is set, but the bootstrap data is not in Ignition format: set format to"
+            + " ignition in the KubeadmConfig, or leave out spec.ignition in a new template");
   }
 }

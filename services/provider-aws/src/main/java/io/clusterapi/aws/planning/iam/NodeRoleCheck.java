@@ -28,7 +28,9 @@ public final class NodeRoleCheck {
   public static List<Probe<?>> ofProfile(String name, String field, Site site) {
     Question pass =
         site.question(
-            Subjects.RIGHTS, field, "Add this role to iam:PassRole in the provider's IAM policy");
+            Subjects.RIGHTS,
+            field,
+            "In the provider's IAM policy, allow iam:PassRole for this role");
     return List.of(
         power(new Terminator(name, true), field, site),
         probe(
@@ -48,8 +50,8 @@ public final class NodeRoleCheck {
         site.question(
             Subjects.ROLE,
             field,
-            "Detach the provider's policy from the role. With clusterawsadm, set"
-                + " controlPlane.disableClusterAPIControllerPolicyAttachment to true");
+            "Detach the provider's IAM policy from the node role."
+                + " With clusterawsadm, set controlPlane.disableClusterAPIControllerPolicyAttachment to true");
     return probe(
         question,
         query,

@@ -50,7 +50,7 @@ public final class InstanceTypeCheck {
                 .map(
                     types ->
                         question.failed(
-                            "The account has the Free plan, which cannot launch " + type,
+                            "The AWS account is on the Free plan, which cannot launch " + type,
                             Alternatives.suchAs(
                                 types.stream()
                                     .filter(other -> isGraviton(other) == isGraviton(type))
@@ -85,7 +85,7 @@ public final class InstanceTypeCheck {
                     ("The subnet is not one of the cluster's subnets, so its zone is"
                             + " unknown; %s is offered in %s")
                         .formatted(type, offered),
-                    "Check the subnet and its zone yourself")
+                    "Check yourself that the subnet is in a zone that offers the instance type")
                 : question.passed("AWS offers %s in %s".formatted(type, String.join(", ", zones))));
   }
 

@@ -99,12 +99,13 @@ record AgentPoolSighting(PartWatchRequest part, FoundAgentPool found, JsonNode o
   private String describeProblem(AgentPool wanted, boolean unfinished) {
     String name = AgentPool.nameOf(part.id());
     if (found.staysStopped(wanted)) {
-      return "Agent pool %s or its cluster is stopped. Start it in Azure".formatted(name);
+      return "Agent pool %s or its AKS cluster is stopped. Start the pool or the cluster in Azure"
+          .formatted(name);
     }
     if (!unfinished) {
       return found.needsSpare(wanted) && AgentPool.hasAutoscaler(found.profile())
-          ? ("AKS keeps the last machine of System pool %s until its autoscaler adds another. If"
-                  + " this persists, raise the autoscaler's limits")
+          ? ("AKS does not delete the last machine of System pool %s until the pool's autoscaler adds"
+                  + " another machine. If this persists, raise the autoscaler's limits")
               .formatted(name)
           : "";
     }

@@ -140,10 +140,10 @@ final class AksKubeconfigDriver extends KubeconfigDriver {
               if (allowed == null || allowed.list == null || !allowed.list.contains(namespace)) {
                 throw OperationFailure.throttled(
                         CloudConfig.PASSWORD_NOT_LENT,
-                        ("With local accounts disabled, the kubeconfig needs a token of"
-                                + " AzureClusterIdentity %s, which only the namespaces in its"
-                                + " spec.allowedNamespaces.list may read: have %s added to that"
-                                + " list, or enable local accounts")
+                        ("Local accounts are disabled, so the kubeconfig must contain a token of"
+                                + " AzureClusterIdentity %s, but only namespaces in the identity's"
+                                + " spec.allowedNamespaces.list can receive that token: have the namespace %s added to"
+                                + " that list, or enable local accounts")
                             .formatted(account.identity(), namespace),
                         Duration.ofMinutes(1))
                     .untilChangeOf(CredentialChanges.identity(name[1]));

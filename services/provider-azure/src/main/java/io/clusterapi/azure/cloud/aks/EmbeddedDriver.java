@@ -150,8 +150,8 @@ abstract class EmbeddedDriver implements PartDriver {
     if (wanted.policy() == Policy.SKIP || !owned) {
       throw OperationFailure.throttled(
           "NotFound",
-          ("%s does not exist, and this object only references it: create it in Azure,"
-                  + " or correct its name")
+          ("%s does not exist in Azure. This object only references that resource, so the provider"
+                  + " does not create it: create the resource in Azure, or correct its name")
               .formatted(wanted.id()),
           Duration.ofSeconds(30));
     }
@@ -485,7 +485,10 @@ abstract class EmbeddedDriver implements PartDriver {
         ? AzureFailures.exception(
             Category.INVALID,
             "",
-            "%s exists and does not belong to this object. To use it as it is, give its entry the annotation serviceoperator.azure.com/reconcile-policy: skip. Otherwise choose another name"
+            ("%s already exists in Azure and does not belong to this object."
+                    + " To use the existing resource unchanged, add the annotation"
+                    + " serviceoperator.azure.com/reconcile-policy: skip to its entry in spec.resources."
+                    + " Otherwise choose another name")
                 .formatted(id))
         : AzureFailures.taken(id, found);
   }

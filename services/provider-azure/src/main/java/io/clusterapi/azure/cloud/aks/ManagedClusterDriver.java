@@ -75,8 +75,8 @@ public final class ManagedClusterDriver extends EmbeddedDriver {
                 throw AzureFailures.exception(
                     Category.INVALID,
                     "",
-                    ("spec.version is %s, but for a cluster at version %s AKS offers %s: declare an"
-                            + " offered version")
+                    ("spec.version is %s, but the cluster runs %s, and for that version AKS offers %s: choose"
+                            + " a version that AKS offers as an upgrade")
                         .formatted(
                             wanted.version(),
                             running,

@@ -62,7 +62,7 @@ public final class GroupContents {
                 new Blocker(
                     found.group(),
                     creator(found.group(1), found.group(2)),
-                    "to remove it, run az resource delete --ids " + found.group()))
+                    "to remove this resource, run az resource delete --ids " + found.group()))
         .distinct()
         .toList();
   }

@@ -185,7 +185,8 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
             key ->
                 new Obstacle(
                     InfraMachineController.NOT_PERMITTED,
-                    "AKS cannot restart MachinePool %s: remove its annotation %s, and delete its Machines one after the other"
+                    ("AKS does not support a rolling restart of MachinePool %s: remove the annotation %s from"
+                            + " the MachinePool. To replace its Machines, delete them one at a time")
                         .formatted(owner.getMeta().getName(), key),
                     true));
   }

@@ -46,7 +46,7 @@ record AksConditions<T extends HasMetadata>(AksAdapter<T> adapter, T object, Ins
                     AS_DECLARED,
                     Severity.Info,
                     "Drifted",
-                    "Azure has accepted these fields, but reports different values. "
+                    "Azure accepted the declared values of these fields, but now reports different values. "
                         + String.join("; ", fields)));
   }
 

@@ -90,9 +90,10 @@ final class AksInquiry {
       strays.add(
           reference.failed(
               Subjects.MANIFEST,
-              "Expected an existing %s, found a reference to %s %s"
+              ("The reference must point to an existing %s, but it points to %s %s, which is missing or"
+                      + " of another kind")
                   .formatted(type.getSimpleName(), target.kind(), target.name()),
-              "Add the object, or correct the reference"));
+              "Add the referenced object to the manifests, or correct the reference"));
     }
     return found;
   }

@@ -92,12 +92,12 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
             V1Beta1Conditions.READY,
             CloudConfig.PASSWORD_NOT_LENT,
             Diagnosis.of(
-                    ("spec.disableLocalAccounts puts a token of AzureClusterIdentity %s into the"
-                            + " kubeconfig")
+                    ("With spec.disableLocalAccounts, the kubeconfig would contain a token of"
+                            + " AzureClusterIdentity %s, but the identity does not allow this namespace to read its token")
                         .formatted(Identities.path(plane)))
                 .fix(
-                    ("have the namespace %s added to its spec.allowedNamespaces.list, or use an"
-                            + " identity of this namespace")
+                    ("have the namespace %s added to the identity's spec.allowedNamespaces.list, or use an"
+                            + " identity in this namespace")
                         .formatted(snapshot.namespace()))
                 .about("spec.identityRef")));
   }
@@ -108,7 +108,8 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
     if (services.size() > 1 || cluster.getPodCidrs().size() > 1) {
       return Optional.of(
           Diagnosis.of("spec.clusterNetwork of the Cluster has several ranges for Pods or Services")
-              .fix("keep one for each, or use an AzureASOManagedControlPlane"));
+              .fix(
+                  "specify only one range for Pods and one for Services, or use an AzureASOManagedControlPlane"));
     }
     return Optional.ofNullable(dnsAddress)
         .filter(
@@ -122,7 +123,7 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
                         "spec.dnsServiceIP is %s, but the Cluster's Service CIDRs are %s"
                             .formatted(address, services))
                     .fix(
-                        "set spec.clusterNetwork.services.cidrBlocks to a range that contains that address"));
+                        "set spec.clusterNetwork.services.cidrBlocks to a range that contains the dnsServiceIP"));
   }
 
   @Override

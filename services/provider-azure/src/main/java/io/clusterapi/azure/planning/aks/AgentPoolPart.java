@@ -44,7 +44,7 @@ public record AgentPoolPart(
           .filter(id -> !id.equalsIgnoreCase(cluster.references().id(parent)))
           .map(
               id ->
-                  "%s resolves to %s: set it to this Cluster's %s"
+                  "%s refers to %s, but must refer to this Cluster's %s"
                       .formatted(resource.field("spec.owner"), id, parent));
     } catch (References.Unresolved unknown) {
       return Optional.of(unknown.getMessage()).filter(any -> unknown.isMistake());
@@ -64,7 +64,8 @@ public record AgentPoolPart(
         .filter(found -> !found.isEmpty() && !wanted.isEmpty() && !found.equals(wanted))
         .map(
             found ->
-                "%s is %s, but MachinePool %s declares %s: remove the field"
+                ("%s is %s, but MachinePool %s declares %s: remove this field from the agent pool, so"
+                        + " that the MachinePool's value applies")
                     .formatted(
                         resource.field("spec." + field),
                         found,
@@ -157,8 +158,8 @@ public record AgentPoolPart(
         .filter(kept -> !wanted.isEmpty() && !kept.equals(wanted))
         .map(
             kept ->
-                ("spec.failureDomains of the MachinePool: found %s, but AKS cannot change the"
-                        + " pool's zones %s: set them back, or create another pool")
+                ("spec.failureDomains of the MachinePool: the value is now %s, but AKS cannot move an"
+                        + " agent pool out of its original zones %s: restore those zones, or create another pool")
                     .formatted(wanted, kept));
   }
 

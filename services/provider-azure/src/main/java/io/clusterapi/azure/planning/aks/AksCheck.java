@@ -129,7 +129,7 @@ public record AksCheck(
               .failed(
                   Subjects.MANIFEST,
                   "AKS needs a pool of mode System, and the manifests have none",
-                  "Add such a pool with its MachinePool"));
+                  "Add a System pool and its MachinePool"));
     }
     return all;
   }
@@ -203,7 +203,7 @@ public record AksCheck(
                   Subjects.RIGHTS,
                   "Not checked, because the infrastructure cluster and the control plane use"
                       + " different credential Secrets",
-                  "Compare their roles with the output of: clusterctl generate policy -f FILE"));
+                  "Compare the Azure roles of both identities with the output of: clusterctl generate policy -f FILE"));
     }
     if (managed().spec().path("disableLocalAccounts").asBoolean()) {
       probes.add(probeAdministrator(id, needed));
@@ -227,7 +227,7 @@ public record AksCheck(
                   ? byRole.judge().apply(permissions).get(0)
                   : field.failed(
                       Subjects.RIGHTS,
-                      "The cluster has neither local accounts nor Azure RBAC",
+                      "The cluster has neither local accounts nor Azure RBAC enabled",
                       "Set enableAzureRBAC or adminGroupObjectIDs in aadProfile");
           return found.result() == Finding.Result.PASSED
                   || entra.path("adminGroupObjectIDs").isEmpty()
@@ -235,7 +235,7 @@ public record AksCheck(
               : field.unknown(
                   Subjects.RIGHTS,
                   found.found(),
-                  "Check that the identity is in a group of aadProfile.adminGroupObjectIDs");
+                  "Check that the identity is a member of a group listed in aadProfile.adminGroupObjectIDs");
         });
   }
 

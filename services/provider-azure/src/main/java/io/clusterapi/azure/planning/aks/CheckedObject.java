@@ -109,7 +109,7 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
         new Question(
             type == ArmType.GROUP ? Subjects.NAME : Subjects.NETWORK,
             field,
-            "Create it, or correct its name");
+            "Create the resource, or correct its name");
     return Probe.of(
         question,
         declaration.account(),

@@ -108,8 +108,8 @@ public final class EmbeddedParts {
         .map(
             named ->
                 Hindrance.mistake(
-                    ("%s specifies subscription %s, but the resources are in %s and cannot be"
-                            + " moved: correct the Secret")
+                    ("%s specifies subscription %s, but the cluster's resources already exist in subscription"
+                            + " %s and cannot be moved: restore the subscription ID in the Secret")
                         .formatted(
                             declaration.login().identity(), named, declaration.subscription())));
   }
@@ -124,7 +124,8 @@ public final class EmbeddedParts {
     if (desired().part(key).isPresent()) {
       return Optional.of(
           Hindrance.mistake(
-              "%s declares %s a second time: remove an entry".formatted(resource.field(), id)));
+              "%s declares %s a second time: remove one of the two entries"
+                  .formatted(resource.field(), id)));
     }
     Optional<String> awaited = begun ? Optional.empty() : references.findAwaited(resource);
     if (awaited.isPresent()) {
@@ -149,7 +150,9 @@ public final class EmbeddedParts {
                   AksParams.VACANCY_KIND,
                   new AksParams.Vacancy(id, type, usesExisting))
               .lookedUp());
-      Optional<Hindrance> unknown = Hindrance.of(vacancy, "a check that its name is available");
+      Optional<Hindrance> unknown =
+          Hindrance.of(
+              vacancy, "the result of checking that the resource's name is available in Azure");
       if (unknown.isPresent()) {
         complete = false;
         return unknown;
@@ -209,7 +212,8 @@ public final class EmbeddedParts {
           new Hindrance(
               "ProvisioningFailed",
               cause.isEmpty()
-                  ? "a change by Azure or by another client has failed: see the Azure activity log"
+                  ? "an operation that Azure or another client started on this resource has failed: see the"
+                      + " Azure activity log"
                   : "the Azure operation failed, and the provider will retry it: " + cause,
               true));
     }

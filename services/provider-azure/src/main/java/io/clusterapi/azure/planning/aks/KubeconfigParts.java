@@ -55,13 +55,14 @@ public final class KubeconfigParts {
     if (!place.name().startsWith(cluster + "-")) {
       mistakes.add(
           Hindrance.mistake(
-              ("%s specifies Secret %s, which could conflict with another cluster's: begin the name"
-                      + " with %s-")
+              ("%s specifies Secret %s, which could conflict with another cluster's Secret: choose a"
+                      + " name that begins with \"%s-\"")
                   .formatted(place.field(), place.name(), cluster)));
     } else if (access == AksParams.Access.ADMIN && fact(AksParams.LOCAL_ACCOUNTS).equals("false")) {
       mistakes.add(
           Hindrance.mistake(
-              "%s needs local accounts, which the cluster has disabled: remove the field"
+              ("%s requests an admin kubeconfig, which needs local accounts, but the AKS cluster has"
+                      + " disabled them: remove that field")
                   .formatted(place.field())));
     } else {
       add(place.name(), place.key(), access);

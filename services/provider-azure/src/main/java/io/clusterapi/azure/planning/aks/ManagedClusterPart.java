@@ -38,8 +38,8 @@ public record ManagedClusterPart(
     Optional<String> id = aks.part().map(PartState::id);
     if (id.isPresent() && !id.get().equalsIgnoreCase(plain.id())) {
       throw new References.Unresolved(
-          ("%s resolves to %s, but the cluster is %s and cannot be moved: restore the previous"
-                  + " resource group")
+          ("%s would place the AKS cluster at %s, but it already exists as %s and cannot be moved:"
+                  + " restore the previous resource group")
               .formatted(resource.field("spec.owner"), plain.id(), id.get()),
           true);
     }
@@ -128,7 +128,7 @@ public record ManagedClusterPart(
         declared.path(single).asText(declared.path(single + "s").path(0).asText(ranges.get(0)));
     if (!first.equals(ranges.get(0))) {
       throw new References.Unresolved(
-          "%s is %s, but the Cluster declares %s for its %ss: remove a value, or make both equal"
+          "%s is %s, but the Cluster declares %s for its %ss: remove one of the two ranges, or make them equal"
               .formatted(
                   resource.field("spec.networkProfile." + single), first, ranges.get(0), use),
           true);

@@ -77,8 +77,8 @@ public final class References {
     String parent = resource.owner().map(this::id).orElse("/subscriptions/" + subscription);
     if (!subscriptionOf(parent).equalsIgnoreCase(subscription)) {
       throw new Unresolved(
-          ("%s is in subscription %s, but the credentials are for %s: use an owner and credentials"
-                  + " from the same subscription")
+          ("%s is in subscription %s, but the credentials are for subscription %s: use an owner and"
+                  + " credentials from the same subscription")
               .formatted(resource.field("spec.owner"), subscriptionOf(parent), subscription),
           true);
     }

@@ -101,7 +101,7 @@ public interface Credentials {
       throw CloudException.of(
           Category.UNAUTHORIZED,
           Diagnosis.of(
-                  "spec.server is %s, and %s may not be used with that server"
+                  "spec.server is %s, but %s is not allowed to be used with that vCenter server"
                       .formatted(account.server(), whose))
               .fix(
                   ("Ask an administrator to add the server to %s, or reference a Secret with your"

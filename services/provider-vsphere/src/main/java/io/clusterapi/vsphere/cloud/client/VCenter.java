@@ -144,7 +144,7 @@ final class VCenter {
   private static void refuse(WholeAnswer answer) {
     if (answer.code() >= 300) {
       throw new VimFault(
-          "HTTP " + answer.code(), answer.code(), "vCenter answered " + answer.code());
+          "HTTP " + answer.code(), answer.code(), "vCenter returned HTTP status " + answer.code());
     }
   }
 
@@ -256,7 +256,9 @@ final class VCenter {
       body = XmlNode.ofBody(answer.body().toString());
     } catch (IllegalArgumentException e) {
       throw new VimFault(
-          "", answer.code(), "vCenter answered " + answer.code() + " without a valid SOAP message");
+          "",
+          answer.code(),
+          "vCenter returned HTTP status " + answer.code() + " without a valid SOAP message");
     }
     if (!body.name().equals("Fault")) {
       return body;

@@ -73,7 +73,8 @@ public final class VSphereFailures {
           Category.UNAUTHORIZED,
           Diagnosis.of("%s: vCenter's certificate is not trusted".formatted(action))
               .fix(
-                  "set spec.thumbprint to its fingerprint, or add its CA to the provider's trust store"));
+                  "set spec.thumbprint to the certificate's fingerprint, or add the certificate's CA to"
+                      + " the provider's trust store"));
     }
     if (failure instanceof ConnectException) {
       return CloudException.of(
@@ -88,7 +89,8 @@ public final class VSphereFailures {
             Diagnosis.of(
                     "%s got no answer from vCenter%s"
                         .formatted(action, PlainWords.inBrackets(failure)))
-                .meanwhile("the provider checks the result before it tries again"),
+                .meanwhile(
+                    "the provider checks whether the call took effect before it tries again"),
             Optional.empty()),
         failure);
   }

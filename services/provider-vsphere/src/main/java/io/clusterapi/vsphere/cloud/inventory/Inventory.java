@@ -179,12 +179,13 @@ public final class Inventory {
                         Category.INVALID,
                         Diagnosis.at(
                                 "spec.snapshot",
-                                "snapshot %s does not exist, template %s has %s"
+                                "snapshot %s does not exist; template %s has the snapshots %s"
                                     .formatted(
                                         source.snapshot(),
                                         source.template(),
                                         all.stream().map(one -> one.at("name")).toList()))
-                            .fixInTemplate("name an existing snapshot, or none,"))));
+                            .fixInTemplate(
+                                "specify an existing snapshot, or leave the field out,"))));
   }
 
   private static void collect(XmlNode snapshot, List<XmlNode> all) {
@@ -362,7 +363,7 @@ public final class Inventory {
         ? CloudException.of(
             Category.NOT_YET, problem.fixInTemplate("correct the name", ", or create it"))
         : CloudException.of(
-            Category.INVALID, problem.fixInTemplate("use the full path of one of them"));
+            Category.INVALID, problem.fixInTemplate("use the full path of one of the matches"));
   }
 
   private static boolean isSet(String text) {

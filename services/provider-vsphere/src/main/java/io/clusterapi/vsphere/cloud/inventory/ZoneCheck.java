@@ -162,8 +162,8 @@ final class ZoneCheck {
                   field,
                   Finder.problem(kind, center, name, found),
                   found.isEmpty()
-                      ? "create it, or correct the name"
-                      : "use the full path of one of them",
+                      ? "create the missing object in vCenter, or correct the name"
+                      : "use the full path of one of the matches",
                   // A failure domain cannot be edited.
                   field.startsWith(domain("")) ? " in a new VSphereFailureDomain" : "");
             });

@@ -24,7 +24,8 @@ final class AttachedDisks {
                     Collectors.mapping(AttachedDisks::describe, Collectors.toList())));
     return Collateral.of(byVolume.get(false), byVolume.get(true))
         .withGap(
-            "Volumes of the vSphere CSI driver that no machine has attached remain on their datastores, and are not listed.");
+            "Volumes of the vSphere CSI driver that are not attached to any machine remain on their"
+                + " datastores, and are not listed.");
   }
 
   private static CloudResource describe(XmlNode disk) {
@@ -32,7 +33,8 @@ final class AttachedDisks {
         "vsphere/disk",
         disk.at("backing.fileName"),
         disk.child("vDiskId").isPresent()
-            ? "a volume; vCenter deletes it unless it has the flag keepAfterDeleteVm"
+            ? "a persistent volume; vCenter deletes it with the virtual machine unless the volume has"
+                + " the flag keepAfterDeleteVm"
             : "");
   }
 }

@@ -120,8 +120,8 @@ public final class CloneSpec {
     if (disks.isEmpty()) {
       throw VSphereFailures.exception(
           Category.INVALID,
-          "spec.template: the source virtual machine has no disk: choose a node image in a new"
-              + " template");
+          "spec.template: the source virtual machine has no disk: set this field to a node image"
+              + " in a new template");
     }
     for (int i = 0; i < disks.size() && !linked; i++) {
       Integer wanted = size(hardware, i);

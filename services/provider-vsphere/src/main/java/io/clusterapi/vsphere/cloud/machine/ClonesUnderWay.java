@@ -79,7 +79,9 @@ final class ClonesUnderWay {
         .transform(
             failure ->
                 VSphereFailures.exception(
-                    Category.NOT_YET, "vCenter's list of tasks changed while it was read"));
+                    Category.NOT_YET,
+                    "vCenter's list of tasks changed while the provider was reading it, so the provider"
+                        + " cannot tell yet which clone tasks are running"));
   }
 
   private static Set<ManagedObject> clones(List<Properties> tasks) {

@@ -103,9 +103,9 @@ public final class MachineDriver implements PartDriver {
   private static OperationFailure mayTurnUp(String uuid, int clones) {
     return OperationFailure.throttled(
         "WaitingForClone",
-        ("vCenter has no virtual machine with instanceUuid %s yet, but %d clones that began before"
-                + " its deletion are still running: the provider keeps looking for it until they"
-                + " finish")
+        ("vCenter has no virtual machine with instanceUuid %s yet, but %d clone tasks that began"
+                + " before the machine's deletion are still running and could create it: the provider"
+                + " keeps looking for the virtual machine until they finish")
             .formatted(uuid, clones),
         LOOK_AGAIN);
   }
@@ -148,9 +148,9 @@ public final class MachineDriver implements PartDriver {
             failure ->
                 VSphereFailures.exception(
                     Category.ALREADY_EXISTS,
-                    ("A virtual machine %s exists in the folder %s and does not belong to %s "
-                            + "%s, or its clone is still running: if it is another machine, rename or "
-                            + "delete it")
+                    ("A virtual machine named %s already exists in the folder %s."
+                            + " Either it does not belong to %s %s, or it is still being cloned: if it is an unrelated"
+                            + " virtual machine, rename or delete it")
                         .formatted(
                             machine.name(),
                             Objects.requireNonNullElse(machine.placement().folder(), "vm"),

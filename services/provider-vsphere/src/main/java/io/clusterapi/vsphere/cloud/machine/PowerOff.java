@@ -66,7 +66,8 @@ final class PowerOff {
   private static OperationFailure waiting(Params.PowerOff wanted, Duration waited) {
     String end =
         wanted.mode().equals("trySoft")
-            ? "it will be powered off forcibly after %d s".formatted(wanted.softTimeoutSeconds())
+            ? "the virtual machine will be powered off forcibly after %d s"
+                .formatted(wanted.softTimeoutSeconds())
             : "powerOffMode soft waits indefinitely: set trySoft or hard on this VSphereMachine to"
                 + " force a power-off";
     return OperationFailure.throttled(

@@ -85,9 +85,9 @@ public final class StoragePolicies {
         Category.NOT_YET,
         Diagnosis.at(
                 "spec.storagePolicyName",
-                "storage policy %s does not exist, vCenter has %s"
+                "storage policy %s does not exist; vCenter has the policies %s"
                     .formatted(name, all.stream().map(profile -> profile.at("name")).toList()))
-            .fixInTemplate("name one of them", ", or create it"));
+            .fixInTemplate("specify one of them", ", or create it"));
   }
 
   /**
@@ -165,7 +165,7 @@ public final class StoragePolicies {
           named ? Category.INVALID : Category.NOT_YET,
           named
               ? ("spec.datastore: %s is not compatible with storage policy %s: choose a compatible"
-                      + " datastore, or none, in a new template")
+                      + " datastore, or leave spec.datastore out, in a new template")
                   .formatted(machine.placement().datastore(), policy)
               : ("spec.storagePolicyName: no datastore of the compute cluster is compatible with"
                       + " %s, or all compatible ones are in maintenance mode: choose another"

@@ -25,7 +25,8 @@ record ZoneServerCheck(VSphereCalls calls) {
               if (another) {
                 throw VSphereFailures.exception(
                     Category.INVALID,
-                    "spec.server is %s, but failure domain %s is on another vCenter, %s: leave the field out in a new template"
+                    ("spec.server is %s, but failure domain %s is on another vCenter, %s: leave spec.server"
+                            + " out in a new template")
                         .formatted(
                             VCenterAccount.of(account).server(), wanted.zone(), wanted.server()));
               }

@@ -84,7 +84,8 @@ public final class ClaimController implements Controller<IPAddressClaim> {
       reportWaiting(
           claim,
           "AllocationFailed",
-          "IPAddress %s belongs to an earlier claim or to another pool: wait until it is gone, or delete it"
+          ("IPAddress %s already exists for an earlier claim or another pool, so this claim cannot"
+                  + " get an address: wait until that IPAddress is gone, or delete it")
               .formatted(name),
           snapshot);
     } else {
@@ -131,8 +132,8 @@ public final class ClaimController implements Controller<IPAddressClaim> {
       reportWaiting(
           claim,
           "AllocationFailed",
-          ("The claim's virtual machine uses %s, which another IPAddress holds: wait until that"
-                  + " IPAddress is deleted, or replace the Machine")
+          ("The virtual machine that this claim is for already uses the address %s, but another"
+                  + " IPAddress has reserved that address: wait until that IPAddress is deleted, or replace the Machine")
               .formatted(own.get(0)),
           snapshot);
       return;

@@ -83,7 +83,7 @@ class CredentialsTest {
     assertThatThrownBy(() -> password(credentials, server, "", "keys"))
         .hasMessageContaining("the key servers of Secret capv-system/keys");
     assertThatThrownBy(() -> password(credentials, server, VCenterAccount.IDENTITY, "everybody"))
-        .hasMessageContaining("may not be used with that server");
+        .hasMessageContaining("is not allowed to be used with that vCenter server");
     assertThat(password(credentials, server, "team", "mine")).isEqualTo("mine");
   }
 
@@ -100,6 +100,6 @@ class CredentialsTest {
 
     assertThat(password(credentials, "lab", "", "keys")).isEqualTo("its");
     assertThatThrownBy(() -> password(credentials, "vc", "", "keys"))
-        .hasMessageContaining("may not be used with that server");
+        .hasMessageContaining("is not allowed to be used with that vCenter server");
   }
 }

@@ -48,7 +48,7 @@ public record Cidr(int address, int prefix) {
     int inner = innerPrefix(count);
     if (inner > SMALLEST) {
       throw new IllegalArgumentException(
-          "%s is too small to split into %d subnets: AWS requires at least /%d for each"
+          "%s is too small to split into %d subnets: the smallest subnet that AWS allows is a /%d"
               .formatted(this, count, SMALLEST));
     }
     List<Cidr> blocks = new ArrayList<>();

@@ -56,7 +56,7 @@ final class AWSBalancerPlacementRules {
                 found.add(
                     subnetsField,
                     id,
-                    "the new VPC has no subnet %s: use an id from spec.network.subnets"
+                    "subnet %s is not among the subnets declared for the new VPC: use an id from spec.network.subnets"
                         .formatted(id.asText())));
   }
 
@@ -83,14 +83,15 @@ final class AWSBalancerPlacementRules {
       found.add(
           field + "healthCheck.path",
           Trees.at(listener, "healthCheck.path"),
-          "requires the health check protocol HTTP or HTTPS: set one, or remove the path");
+          "a health check path requires the protocol HTTP or HTTPS: set the health check protocol"
+              + " to one of these, or remove the path");
     }
     if (listener.path("targetGroupIPType").asText().equals("ipv6")
         && !found.at(VPC + "ipv6").isObject()) {
       found.add(
           field + "targetGroupIPType",
           listener.path("targetGroupIPType"),
-          "ipv6 needs spec.network.vpc.ipv6: remove targetGroupIPType");
+          "the value ipv6 requires spec.network.vpc.ipv6: remove targetGroupIPType");
     }
   }
 
@@ -106,8 +107,8 @@ final class AWSBalancerPlacementRules {
         && !subnets.valueStream().map(id -> identifier(old, id)).toList().containsAll(used)) {
       problems.forbidden(
           "spec." + subnetsField,
-          ("the load balancer already uses the subnets %s: keep them, and add only subnets"
-                  + " in other zones")
+          ("the load balancer already uses the subnets %s: keep them in this list, and add only"
+                  + " subnets that are in other zones")
               .formatted(used));
     }
     for (JsonNode earlier : Trees.at(old, "spec." + listenersField)) {
@@ -119,7 +120,8 @@ final class AWSBalancerPlacementRules {
               one ->
                   problems.forbidden(
                       "spec.%s[%s].targetGroupIPType".formatted(listenersField, one.path("port")),
-                      "cannot change: remove the listener, and add it again afterwards"));
+                      "cannot be changed on an existing listener: remove the listener and apply, then add it"
+                          + " again with the new value"));
     }
   }
 

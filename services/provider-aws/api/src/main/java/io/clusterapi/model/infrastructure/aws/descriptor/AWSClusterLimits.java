@@ -74,13 +74,13 @@ public final class AWSClusterLimits {
     String kept =
         "the provider does not modify the existing VPC %s: ".formatted(found.text(VPC + "id"));
     found.refuse(
-        kept + "add the CIDR block in AWS, and remove this field",
+        kept + "add the secondary CIDR block to the VPC yourself in AWS, and remove this field",
         "secondaryCidrBlock",
         VPC + "secondaryCidrBlocks");
     if (found.at(VPC + "emptyRoutesDefaultVPCSecurityGroup").asBoolean()) {
-      found.add(VPC + "emptyRoutesDefaultVPCSecurityGroup", kept + "leave it out");
+      found.add(VPC + "emptyRoutesDefaultVPCSecurityGroup", kept + "remove this field");
     }
-    found.refuse(kept + "leave it out", VPC + "privateDnsHostnameTypeOnLaunch");
+    found.refuse(kept + "remove this field", VPC + "privateDnsHostnameTypeOnLaunch");
     for (String rules : INGRESS_RULES) {
       found.at(rules).findValues("natGatewaysIPsSource").stream()
           .filter(JsonNode::asBoolean)
@@ -90,8 +90,8 @@ public final class AWSClusterLimits {
                   found.add(
                       rules + "[].natGatewaysIPsSource",
                       value,
-                      "the provider does not know the NAT gateways of an existing VPC: add"
-                          + " their addresses to cidrBlocks"));
+                      "the provider cannot look up the NAT gateways of a VPC that it did not create: list"
+                          + " their IP addresses in the rule's cidrBlocks instead"));
     }
     return found.list();
   }
@@ -110,15 +110,15 @@ public final class AWSClusterLimits {
     if (before.path(closed).asBoolean() && !after.path(closed).asBoolean()) {
       problems.forbidden(
           path + closed,
-          "must remain true, because the provider cannot restore the rules of the"
-              + " default security group");
+          "must remain true, because the provider has removed the rules of the VPC's default"
+              + " security group and cannot restore them");
     }
     String names = "privateDnsHostnameTypeOnLaunch";
     if (before.path(names).asText().equals("resource-name") && !after.has(names)) {
       problems.forbidden(
           path + names,
-          "removing this field would not change the subnets from resource-name: set it to"
-              + " ip-name instead");
+          "removing this field would not change the subnets in AWS, which would keep the hostname"
+              + " type resource-name. To change the hostname type, set this field to ip-name");
     }
   }
 
@@ -195,8 +195,8 @@ public final class AWSClusterLimits {
           "region", "expected the name of an AWS region, for example eu-central-1, found none");
     } else if (!found.text("partition").equals(partition)) {
       found.refuse(
-          ("the region %s is in the partition %s, found %s: correct the partition, or"
-                  + " remove this field")
+          ("the region %s is in the AWS partition %s, but this field specifies the partition %s:"
+                  + " correct or remove this field")
               .formatted(region, partition, found.text("partition")),
           "partition");
     }
@@ -227,7 +227,8 @@ public final class AWSClusterLimits {
         && !(network && found.at(VPC + "ipv6").isObject())) {
       found.add(
           balancer + "targetGroupIPType",
-          "ipv6 needs spec.network.vpc.ipv6 and loadBalancerType nlb: set both in a new AWSCluster");
+          "the value ipv6 requires spec.network.vpc.ipv6 and loadBalancerType nlb: create a new"
+              + " AWSCluster that sets both");
     }
   }
 

@@ -17,7 +17,8 @@ final class AWSClusterRoleIdentityRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     if (!object.path("spec").has("sourceIdentityRef")) {
       problems.required(
-          "spec.sourceIdentityRef", "must refer to the identity that assumes the role");
+          "spec.sourceIdentityRef",
+          "must refer to the identity whose credentials are used to assume this role");
     }
     IdentityRules.checkAllowedNamespaces(object.path("spec"), problems);
   }

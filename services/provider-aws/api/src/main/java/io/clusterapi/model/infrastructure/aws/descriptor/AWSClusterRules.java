@@ -52,7 +52,7 @@ final class AWSClusterRules implements Rules {
         problems.invalid(
             "metadata.annotations[" + GC_TASKS + "]",
             task,
-            "must be among " + String.join(", ", SUPPORTED_GC_TASKS.stream().sorted().toList()));
+            "must be one of " + String.join(", ", SUPPORTED_GC_TASKS.stream().sorted().toList()));
       }
     }
   }
@@ -111,14 +111,15 @@ final class AWSClusterRules implements Rules {
     boolean disabledAfter = after.path("loadBalancerType").asText().equals("disabled");
     if (disabledBefore != disabledAfter) {
       problems.forbidden(
-          path + ".loadBalancerType", "cannot change between disabled and another type");
+          path + ".loadBalancerType",
+          "cannot be changed to or from disabled after the AWSCluster is created");
     }
     String made = Trees.text(old, "status.networkStatus.apiServerElb.loadBalancerType");
     String type = after.path("loadBalancerType").asText("classic");
     if (!made.isEmpty() && !type.equals(made) && !type.equals(typeBefore)) {
       problems.forbidden(
           path + ".loadBalancerType",
-          "the type of the existing load balancer cannot change to %s: keep %s"
+          "the type of the existing load balancer cannot change to %s: restore the value %s"
               .formatted(type, made));
     }
     ChangedPaths.refuse(object, old, path + ".scheme", problems);

@@ -21,7 +21,7 @@ final class AWSFargateProfileRules implements Rules {
     EksMemberRules.refuse(
         object,
         List.of("spec.roleAdditionalPolicies"),
-        "not supported; create the IAM role yourself and set roleName",
+        "this field is not supported; create the IAM role yourself and set roleName",
         problems);
   }
 

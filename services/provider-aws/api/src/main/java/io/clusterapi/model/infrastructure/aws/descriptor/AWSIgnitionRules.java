@@ -33,8 +33,8 @@ final class AWSIgnitionRules {
       return;
     }
     String rule =
-        "instances need an instance profile to read the bucket, unless"
-            + " presignedURLDuration is set";
+        "must be set unless presignedURLDuration is set, because instances need an instance"
+            + " profile to read the bucket";
     if (bucket.path("controlPlaneIAMInstanceProfile").asText().isEmpty()) {
       problems.required(path + ".controlPlaneIAMInstanceProfile", rule);
     }

@@ -33,7 +33,7 @@ record AWSLateEdits(JsonNode object, JsonNode old, Problems problems) {
     }
     MACHINE_DEFAULTS.stream()
         .filter(path -> !Trees.at(object, path).equals(Trees.at(old, path)))
-        .forEach(path -> problems.warn(path + ": existing Machines do not get this edit"));
+        .forEach(path -> problems.warn(path + ": this change does not apply to existing Machines"));
     RULE_LISTS.forEach(this::warnOfDescriptions);
     warnOfSubnetNames();
   }
@@ -44,7 +44,10 @@ record AWSLateEdits(JsonNode object, JsonNode old, Problems problems) {
     if (Trees.at(object, path)
         .valueStream()
         .anyMatch(rule -> !stored.contains(rule) && traffic.contains(traffic(rule)))) {
-      problems.warn(path + ": an existing rule keeps its description in AWS");
+      problems.warn(
+          path
+              + ": you changed only the description of an existing rule; the provider does not apply"
+              + " such a change in AWS");
     }
   }
 
@@ -64,7 +67,9 @@ record AWSLateEdits(JsonNode object, JsonNode old, Problems problems) {
         .valueStream()
         .anyMatch(subnet -> !isNamedByItsId(subnet) && named.contains(subnet.at("/tags/Name")))) {
       problems.warn(
-          SUBNETS + ": a subnet with a new id keeps its name in AWS: change its tag Name too");
+          SUBNETS
+              + ": you changed a subnet's id but not its tags.Name, so the subnet keeps its old name in AWS."
+              + " To rename the subnet, also change its tags.Name");
     }
   }
 

@@ -36,7 +36,7 @@ public final class AWSMachineLimits {
     if (!group && found.at("placementGroupPartition").asLong() != 0) {
       found.add(
           "placementGroupPartition",
-          "requires a placement group: set placementGroupName too in a new template");
+          "this field requires a placement group: also set placementGroupName in a new template");
     }
     if (group && found.isFilled("hostID")) {
       found.add(

@@ -126,7 +126,8 @@ final class AWSMachinePoolRules implements Rules {
         && spec.path("awsLaunchTemplate").has("spotMarketOptions")) {
       problems.forbidden(
           TEMPLATE + ".spotMarketOptions",
-          "cannot be set with mixedInstancesPolicy; request spot instances in its instancesDistribution");
+          "cannot be set together with mixedInstancesPolicy; request spot instances in"
+              + " mixedInstancesPolicy.instancesDistribution instead");
     }
     refuseDuplicates(
         spec.at("/mixedInstancesPolicy/overrides"),

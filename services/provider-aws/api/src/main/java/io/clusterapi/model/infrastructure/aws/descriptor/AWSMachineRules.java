@@ -56,7 +56,9 @@ final class AWSMachineRules implements Rules {
 
   /** Only the launch reads these fields. A write may still spell out their defaults. */
   private static void keepLaunch(ObjectNode object, ObjectNode old, Problems problems) {
-    String advice = "the instance is already launched; use a new template";
+    String advice =
+        "the instance is already launched; to change this value, replace the Machine by using a"
+            + " new AWSMachineTemplate";
     for (String record : List.of("ARecord", "AAAARecord")) {
       String path = "spec.privateDnsName.enableResourceNameDns" + record;
       if (Trees.at(old, path).asBoolean() != Trees.at(object, path).asBoolean()) {

@@ -37,7 +37,7 @@ final class AWSMachineSpecRules {
     }
     AWSFieldRules.elasticIpPool(spec.path("elasticIpPool"), path + ".elasticIpPool", problems);
     if (spec.has("elasticIpPool") && !spec.path("publicIP").asBoolean()) {
-      problems.required(path + ".publicIP", "must be true to take an address from elasticIpPool");
+      problems.required(path + ".publicIP", "must be true when elasticIpPool is set");
     }
     market(spec, path, problems);
     dedicatedHost(spec, path, problems);
@@ -51,8 +51,8 @@ final class AWSMachineSpecRules {
       return;
     }
     String why =
-        "EC2 cannot launch instances while this is enabled, because the cluster's tag keys"
-            + " contain a slash; set it to disabled";
+        "EC2 cannot launch instances while this field is enabled, because the cluster's tag keys"
+            + " contain a slash, which instance metadata does not allow; set it to disabled";
     if (existing.filter(old -> Trees.text(old, path).equals("enabled")).isPresent()) {
       problems.warn(path + ": " + why);
     } else {

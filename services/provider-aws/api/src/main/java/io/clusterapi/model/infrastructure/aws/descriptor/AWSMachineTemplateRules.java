@@ -24,7 +24,8 @@ final class AWSMachineTemplateRules implements Rules {
         new String[] {"providerID", "cloudInit.secretPrefix", "cloudInit.secretCount"}) {
       if (!Trees.at(spec, field).isMissingNode()) {
         problems.forbidden(
-            SPEC + "." + field, "cannot be set in a template: it belongs to one instance");
+            SPEC + "." + field,
+            "cannot be set in a template: the value is specific to one instance");
       }
     }
     AWSMachineSpecRules.check(spec, SPEC, problems);

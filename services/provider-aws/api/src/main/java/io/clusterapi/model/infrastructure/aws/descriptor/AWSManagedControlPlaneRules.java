@@ -52,7 +52,9 @@ final class AWSManagedControlPlaneRules implements Rules {
     if (!Trees.text(object, "spec.secondaryCidrBlock").isEmpty()
         && !Trees.at(object, "spec.vpcCni.disable").asBoolean()) {
       problems.warn(
-          "spec.secondaryCidrBlock: the VPC CNI uses these subnets only with custom networking and an ENIConfig for each zone, which the provider does not create");
+          "spec.secondaryCidrBlock: Pods get addresses from this range only if you enable custom"
+              + " networking in the VPC CNI and create an ENIConfig for each zone; the provider does not"
+              + " create the ENIConfigs");
     }
     existing.ifPresent(old -> checkUpdate(object, old, problems));
   }
@@ -90,7 +92,9 @@ final class AWSManagedControlPlaneRules implements Rules {
       problems.invalid(
           MODE,
           Trees.at(object, MODE),
-          "EKS cannot change the authentication mode back from " + Trees.text(old, MODE));
+          "the authentication mode is already "
+              + Trees.text(old, MODE)
+              + ", and EKS allows changes only in the order config_map, api_and_config_map, api");
     }
     Optional<EksVersion> before = EksVersion.parse(Trees.text(old, "spec.version"));
     Optional<EksVersion> after = EksVersion.parse(Trees.text(object, "spec.version"));
@@ -110,20 +114,26 @@ final class AWSManagedControlPlaneRules implements Rules {
   private static void keepSettings(ObjectNode object, ObjectNode old, Problems problems) {
     String admin = "spec.accessConfig.bootstrapClusterCreatorAdminPermissions";
     if (Trees.at(old, admin).asBoolean(true) != Trees.at(object, admin).asBoolean(true)) {
-      ChangedPaths.refuse(object, old, admin, "the cluster exists; use accessEntries", problems);
+      ChangedPaths.refuse(
+          object,
+          old,
+          admin,
+          "EKS reads this field only when it creates the cluster; to change permissions now, use accessEntries",
+          problems);
     }
     if (Trees.at(old, "spec.logging").valueStream().anyMatch(log -> log.asBoolean())
         && !object.path("spec").has("logging")) {
       problems.forbidden(
           "spec.logging",
-          "removing this field would not disable the logs in EKS: set each log to false first");
+          "removing this field would not disable the logs in EKS: set each log type to false and"
+              + " apply, then remove the field");
     }
     if (Trees.text(old, "spec.upgradePolicy").equals("standard")
         && !object.path("spec").has("upgradePolicy")) {
       problems.forbidden(
           "spec.upgradePolicy",
-          "removing this field would not change the policy from standard in EKS: set it to"
-              + " extended first");
+          "removing this field would not reset the upgrade policy in EKS, which would remain"
+              + " standard: set the field to extended and apply, then remove it");
     }
   }
 
@@ -135,7 +145,8 @@ final class AWSManagedControlPlaneRules implements Rules {
         && !Trees.at(object, "spec.addons").findValuesAsText("name").contains(addon)) {
       problems.forbidden(
           path,
-          "the provider has deleted the DaemonSet and cannot restore it: keep true, or list %s in spec.addons"
+          ("the provider has already deleted this add-on's DaemonSet and cannot restore it: leave"
+                  + " this field true, or list %s in spec.addons so that EKS installs it again")
               .formatted(addon));
     }
   }

@@ -55,7 +55,7 @@ final class AWSManagedControlPlaneSpecRules {
       problems.invalid(
           path + ".eksClusterName",
           name,
-          "must be letters, digits, - and _, and begin with a letter or digit");
+          "must contain only letters, digits, - and _, and begin with a letter or digit");
     }
     JsonNode zones = Trees.at(spec, "network.vpc.availabilityZoneUsageLimit");
     if (zones.asInt() == 1) {
@@ -116,7 +116,7 @@ final class AWSManagedControlPlaneSpecRules {
         problems.invalid(
             path + ".addons[" + i + "].name",
             name,
-            "must be letters, digits, - and _, and be listed once");
+            "an add-on name must be unique in the list, and must contain only letters, digits, - and _");
       }
     }
     if (names.contains("vpc-cni") && Trees.at(spec, "vpcCni.disable").asBoolean()) {
@@ -137,13 +137,13 @@ final class AWSManagedControlPlaneSpecRules {
         && spec.path("accessEntries").isEmpty()) {
       problems.forbidden(
           path + ".accessConfig.bootstrapClusterCreatorAdminPermissions",
-          "false would lock the provider out of the cluster: add the provider's IAM"
-              + " identity to accessEntries");
+          "the value false would lock the provider out of the cluster: add the provider's IAM"
+              + " identity to accessEntries, or set this field to true");
     }
     if (mode.equals("config_map") && !spec.path("accessEntries").isEmpty()) {
       problems.forbidden(
           path + ".accessEntries",
-          "needs accessConfig.authenticationMode api or api_and_config_map, found config_map");
+          "requires accessConfig.authenticationMode to be api or api_and_config_map, but it is config_map");
     }
     if (mode.equals("api")
         && spec.path("iamAuthenticatorConfig").valueStream().anyMatch(list -> !list.isEmpty())) {
@@ -160,7 +160,7 @@ final class AWSManagedControlPlaneSpecRules {
         problems.invalid(
             at + ".principalARN",
             principal,
-            "must be the ARN of an IAM role or user, and be listed once");
+            "must be the ARN of an IAM role or user, and be listed only once");
       }
       checkEntry(entry, at, problems);
     }

@@ -60,12 +60,13 @@ final class AWSManagedMachinePoolRules implements Rules {
     EksMemberRules.refuse(
         object,
         inTemplate("iamInstanceProfile"),
-        "EKS creates the instance profile; set roleName",
+        "not supported, because EKS creates the instance profile itself; specify the IAM role in"
+            + " spec.roleName instead",
         problems);
     EksMemberRules.refuse(
         object,
         inTemplate("spotMarketOptions"),
-        "EKS requests spot instances itself; set capacityType",
+        "not supported, because EKS requests spot instances itself; set spec.capacityType to spot instead",
         problems);
     AWSMachinePoolRules.refuseFilters(object, TEMPLATE + ".additionalSecurityGroups", problems);
   }
@@ -109,7 +110,7 @@ final class AWSManagedMachinePoolRules implements Rules {
       EksMemberRules.refuse(
           object,
           List.of("spec.instanceType", "spec.diskSize", "spec.remoteAccess"),
-          "cannot be set with awsLaunchTemplate; configure the instances there",
+          "cannot be set together with awsLaunchTemplate; configure the instances in awsLaunchTemplate instead",
           problems);
       AWSMachineSpecRules.check(Trees.at(object, TEMPLATE), TEMPLATE, problems);
       AWSMachineSpecRules.refuseMetadataTags(object, existing, TEMPLATE, problems);
@@ -134,9 +135,12 @@ final class AWSManagedMachinePoolRules implements Rules {
     }
     IMMUTABLE.forEach(field -> ChangedPaths.refuse(object, old, "spec." + field, problems));
     if (object.path("spec").has("awsLaunchTemplate") != old.path("spec").has("awsLaunchTemplate")) {
-      problems.forbidden(TEMPLATE, "cannot be added or removed; create another pool");
+      problems.forbidden(
+          TEMPLATE, "cannot be added to or removed from an existing pool; create another pool");
     } else if (hasOwnImage(object) != hasOwnImage(old)) {
-      problems.forbidden(TEMPLATE + ".ami.id", "cannot be added or removed; create another pool");
+      problems.forbidden(
+          TEMPLATE + ".ami.id",
+          "cannot be added to or removed from an existing pool; create another pool");
     }
   }
 

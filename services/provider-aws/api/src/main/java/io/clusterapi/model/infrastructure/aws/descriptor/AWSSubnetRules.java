@@ -118,7 +118,7 @@ final class AWSSubnetRules {
     if (!found.isFilled(RANGES)) {
       addRange(found, POD_RANGE, found.at(POD_RANGE), ranges);
     } else if (ranges.indexOf(range.get()) < 1) {
-      found.add(POD_RANGE, "must be listed in spec.%s too".formatted(RANGES));
+      found.add(POD_RANGE, "this range must also be listed in spec.%s".formatted(RANGES));
     }
     int zones =
         subnets.isEmpty()
@@ -173,13 +173,18 @@ final class AWSSubnetRules {
         found.add(
             subnet.field(".availabilityZone"),
             zone,
-            "%s has no public subnet for its NAT gateway: add one".formatted(subnet.zone()));
+            ("the private subnets in zone %s need a NAT gateway, which requires a public subnet in"
+                    + " the same zone: add a public subnet")
+                .formatted(subnet.zone()));
       } else if (subnet.isPublic() && subnet.isForPods()) {
         found.add(subnet.field(".isPublic"), zone, "a subnet for Pods must be private");
       }
     }
     if (eks && open.size() == 1) {
-      found.add(SUBNETS, "EKS needs subnets in at least 2 zones, found only " + open);
+      found.add(
+          SUBNETS,
+          "EKS needs subnets in at least 2 zones, but the only zone with a public subnet is "
+              + open);
     }
   }
 
@@ -189,7 +194,8 @@ final class AWSSubnetRules {
     if (!range.equals(primaryRange(Trees.text(spec, VPC + "cidrBlock")))) {
       problems.forbidden(
           "spec." + VPC + "cidrBlock",
-          "the VPC was created with %s: keep that value, and add ranges to spec.%s"
+          ("the VPC was created with the range %s, which cannot change: restore that value."
+                  + " To get more addresses, add ranges to spec.%s")
               .formatted(range, RANGES));
     }
     List<Subnet> before = subnets(Trees.at(old, SUBNETS));
@@ -198,8 +204,8 @@ final class AWSSubnetRules {
         && Trees.at(spec, LIMIT).asInt(3) != Trees.at(old, LIMIT).asInt(3)) {
       problems.forbidden(
           "spec." + LIMIT,
-          "cannot change after the zones are selected: keep the value, and add subnets for"
-              + " a new zone to spec."
+          "cannot change after the zones are selected: restore the previous value."
+              + " To use another zone, add subnets for it to spec."
               + SUBNETS);
     }
     if (after.size() > MOST_SUBNETS) {
@@ -219,7 +225,8 @@ final class AWSSubnetRules {
     if (same.isEmpty() && !isListedAgain(range, after, spec)) {
       problems.forbidden(
           "spec." + made.field(""),
-          "the subnet exists with %s and cannot be removed or change its range: keep it"
+          ("the subnet already exists in AWS with the range %s, so you cannot remove its entry or"
+                  + " change its range: restore the entry")
               .formatted(range));
     }
     same.filter(
@@ -231,7 +238,8 @@ final class AWSSubnetRules {
             one ->
                 problems.forbidden(
                     "spec." + one.field(""),
-                    "the subnet exists, so availabilityZone, isPublic and the tag %s cannot change: add another subnet"
+                    ("the subnet already exists in AWS, so its availabilityZone, isPublic and tag %s cannot"
+                            + " change: restore those values, and add another subnet instead")
                         .formatted(NetworkSpec.ASSOCIATION)));
   }
 

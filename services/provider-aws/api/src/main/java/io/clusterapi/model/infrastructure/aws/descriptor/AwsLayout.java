@@ -48,7 +48,7 @@ final class AwsLayout implements UpstreamLayout {
               field ->
                   objects.refuse(
                       cluster,
-                      "has %s.\nSuch a cluster cannot move from or to upstream Cluster API."
+                      "has %s.\nA cluster with this field cannot be moved from or to upstream Cluster API."
                           .formatted(field)));
     }
   }

@@ -29,8 +29,8 @@ final class ChosenValues {
         .forEach(
             one ->
                 problems.warn(
-                    ("spec.network.%s: the provider creates this resource and overwrites %s"
-                            + " with its ID: remove this field")
+                    ("spec.network.%s: the provider creates this resource itself, and will replace your value"
+                            + " %s with the new resource's ID: remove this field")
                         .formatted(one.getKey(), one.getValue())));
   }
 
@@ -62,7 +62,8 @@ final class ChosenValues {
             .orElseGet(() -> looksMoved(Trees.at(object, spec)));
     if (declared && !known) {
       problems.warn(
-          field + ": EKS assigns the endpoint, which overwrites this value: remove this field");
+          field
+              + ": EKS assigns the endpoint itself, so your value will be overwritten: remove this field");
     }
   }
 

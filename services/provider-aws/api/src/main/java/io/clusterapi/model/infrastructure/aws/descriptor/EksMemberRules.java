@@ -45,7 +45,7 @@ final class EksMemberRules {
       problems.invalid(
           path,
           Trees.at(object, path),
-          "must be letters, digits, - and _, and begin with a letter or digit");
+          "must contain only letters, digits, - and _, and begin with a letter or digit");
     }
   }
 
@@ -53,7 +53,7 @@ final class EksMemberRules {
     refuse(
         object,
         List.of("spec.rolePath", "spec.rolePermissionsBoundary"),
-        "not supported; create the IAM role yourself and set roleName",
+        "this field is not supported; create the IAM role yourself and set roleName",
         problems);
   }
 
@@ -80,8 +80,8 @@ final class EksMemberRules {
     if (Trees.at(old, path).isEmpty() && !Trees.at(object, path).isEmpty()) {
       problems.forbidden(
           path,
-          "cannot be added later, because EKS keeps the original IAM role; attach the"
-              + " policies to that role yourself");
+          "cannot be added after this object is created, because EKS cannot switch to another IAM"
+              + " role; attach the policies to the current role in IAM yourself");
     }
   }
 

@@ -33,7 +33,8 @@ final class PodIdentityRules {
         problems.invalid(
             at + ".serviceAccountName",
             name,
-            "a ServiceAccount can have only one IAM role: remove one of its entries");
+            "this ServiceAccount is listed more than once, but a ServiceAccount can have only one"
+                + " IAM role: remove the extra entries");
       }
       checkRole(association, at, "roleARN", problems);
       if (!Trees.text(association, "targetRoleARN").isEmpty()) {
@@ -42,7 +43,8 @@ final class PodIdentityRules {
     }
     if (!associations.isEmpty() && !spec.path("addons").findValuesAsText("name").contains(AGENT)) {
       problems.warn(
-          "%s: Pods get no credentials without the add-on %s: list it in %s.addons, unless you install it yourself"
+          ("%s: Pods get no AWS credentials without the add-on %s: list the add-on in %s.addons,"
+                  + " unless you install it yourself")
               .formatted(path, AGENT, specPath));
     }
   }

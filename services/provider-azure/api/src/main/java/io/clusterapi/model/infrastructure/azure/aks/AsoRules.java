@@ -84,7 +84,7 @@ public final class AsoRules implements Rules {
         .findFirst()
         .ifPresent(
             other -> {
-              String advice = other.field() + " has this name too: rename or remove one of them";
+              String advice = other.field() + " has the same name: rename or remove one of them";
               if (isSameObject(resource, other)) {
                 problems.invalid(resource.field("metadata.name"), resource.name(), advice);
               } else {
@@ -96,7 +96,8 @@ public final class AsoRules implements Rules {
       problems.invalid(
           EntryRules.annotationField(resource, EmbeddedResource.CREDENTIAL_FROM),
           resource.credentialSecret(),
-          "all entries must use the same Secret: specify the Secret of " + earlier.get(0).field());
+          "all entries must use the same credential Secret: specify the same Secret as "
+              + earlier.get(0).field());
     }
   }
 
@@ -117,13 +118,14 @@ public final class AsoRules implements Rules {
       problems.invalid(
           resource.field("spec.owner"),
           resource.spec().path("owner"),
-          "must have the name of the ManagedCluster in this list");
+          "must refer by name to the ManagedCluster in spec.resources");
     }
     if (isKept(resource) && parent.filter(found -> !isKept(found)).isPresent()) {
       problems.invalid(
           EntryRules.annotationField(resource, EmbeddedResource.POLICY),
           resource.policy().text(),
-          "Azure deletes a resource together with its owner: set the same policy on %s"
+          ("this reconcile policy cannot prevent the resource's deletion, because Azure deletes the"
+                  + " resource together with its owner: set the same policy on the owner, %s")
               .formatted(parent.get().field()));
     }
   }
@@ -154,12 +156,13 @@ public final class AsoRules implements Rules {
           renamed.get().field("metadata.name"),
           TextNode.valueOf(renamed.get().name()),
           TextNode.valueOf(before.name()),
-          "keep that name");
+          "keep the previous name");
     } else if (before.kind() == EmbeddedKind.RESOURCE_GROUP && !isKept(before)) {
       problems.forbidden(
           RESOURCES,
-          ("%s was removed from the list, but it may contain the cluster: keep the entry, or first"
-                  + " give it the annotation %s: detach-on-delete")
+          ("%s cannot be removed from the list, because that would delete the resource group, which"
+                  + " may contain the cluster: restore the entry."
+                  + " To remove it safely, first apply the entry with the annotation %s: detach-on-delete")
               .formatted(before, EmbeddedResource.POLICY));
     }
   }

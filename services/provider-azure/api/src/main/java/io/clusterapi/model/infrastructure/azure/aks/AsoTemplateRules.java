@@ -24,7 +24,8 @@ record AsoTemplateRules(AsoKind holder) implements Rules {
     for (FieldError error : found.errors()) {
       if (error.type() == FieldError.Type.INVALID
           || error.type() == FieldError.Type.NOT_SUPPORTED) {
-        problems.warn(error + "; a ClusterClass patch must replace the value");
+        problems.warn(
+            error + "; the template is usable only if a ClusterClass patch replaces this value");
       } else {
         problems.add(error);
       }

@@ -80,8 +80,8 @@ record EntryRules(AsoKind holder, boolean complete, Problems problems) {
     } else if (kind.isEmpty()) {
       problems.forbidden(
           path + ".kind",
-          ("%.64s is not supported: create the resource in Azure, and refer to it by armId; this"
-                  + " list accepts %s")
+          ("the kind %.64s is not supported here: create the resource in Azure yourself, and refer"
+                  + " to it by armId. The supported kinds are %s")
               .formatted(name, served));
     } else if (!holder.mayEmbed(kind.get())) {
       problems.forbidden(
@@ -98,7 +98,7 @@ record EntryRules(AsoKind holder, boolean complete, Problems problems) {
     }
     if (kind.apiVersions().contains(version.asText())) {
       problems.warn(
-          "%s: the entry is interpreted with the fields and defaults of %s"
+          "%s: the provider treats this entry as version %s, and uses that version's fields and defaults"
               .formatted(resource.field("apiVersion"), kind.apiVersion()));
     } else {
       problems.invalid(

@@ -10,8 +10,9 @@ import java.util.Set;
 /** Warns of the upgrades that AKS begins by itself, unless the user has given AKS a schedule. */
 final class OwnUpgrades {
   private static final String WARNING =
-      "%s: with %s, AKS %s automatically, ignoring any MaintenanceWindow or RolloutPolicy; set %s,"
-          + " or add a MaintenanceConfiguration with the azureName %s";
+      "%s: because the channel is %s, AKS %s automatically, ignoring any MaintenanceWindow or"
+          + " RolloutPolicy; set the channel to %s, or schedule these upgrades by adding a"
+          + " MaintenanceConfiguration with the azureName %s";
   private static final String OF_VERSIONS = "aksManagedAutoUpgradeSchedule";
   private static final String OF_IMAGES = "aksManagedNodeOSUpgradeSchedule";
 

@@ -52,7 +52,7 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
       refuseIf(
           Trees.at(before, path).asBoolean() && !at(path).asBoolean(),
           path,
-          "AKS cannot disable this feature once it is enabled: keep it true");
+          "AKS cannot disable this feature once it is enabled: set the field back to true");
     }
     for (String name : List.of("networkMode", "ipFamilies", "serviceCidrs")) {
       checkNetworkChange("networkProfile." + name, before);
@@ -63,7 +63,8 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
         at("orchestratorVersion").asText(), before.path("orchestratorVersion").asText())) {
       problems.warn(
           field("orchestratorVersion")
-              + ": AKS cannot downgrade a pool that already runs a higher version");
+              + ": you lowered this version, but AKS cannot downgrade a pool: the change works only if"
+              + " the pool does not run a higher version yet");
     }
   }
 
@@ -76,10 +77,13 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
       refuseIf(
           !stored.equals(wanted),
           path,
-          "AKS cannot change this field: keep or remove it, or create a new cluster");
+          "AKS cannot change this setting on an existing cluster: restore the previous value or"
+              + " omit the field. To use another value, create a new cluster");
     } else if (!stored.containsAll(wanted)) {
       problems.warn(
-          field(path) + ": AKS cannot change this field, so it must match the existing cluster");
+          field(path)
+              + ": AKS cannot change this setting on an existing cluster, so make sure that the value"
+              + " you added is the one that the cluster already uses");
     }
   }
 
@@ -103,7 +107,8 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
     refuseIf(
         is("disableLocalAccounts", "true") && !is("aadProfile.managed", "true"),
         "disableLocalAccounts",
-        "nobody could log in without local accounts: also set aadProfile.managed to true");
+        "disabling local accounts requires Entra ID authentication, or nobody could log in: also"
+            + " set aadProfile.managed to true");
     String ranges = "apiServerAccessProfile.authorizedIPRanges";
     refuseIf(
         has(ranges) && is("apiServerAccessProfile.enablePrivateCluster", "true"),
@@ -149,13 +154,14 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
     refuseIf(
         has("osSKU") && windows != at("osSKU").asText().startsWith("Windows"),
         "osSKU",
-        "must match osType, which is Linux by default");
+        "must be a SKU of the operating system in osType, which is Linux by default");
     if (is("mode", "System")) {
-      refuseIf(windows, "osType", "a System pool must run Linux: use mode User");
+      refuseIf(
+          windows, "osType", "a System pool must run Linux: for a Windows pool, set mode to User");
       refuseIf(
           is("scaleSetPriority", "Spot"),
           "scaleSetPriority",
-          "a System pool cannot have Spot nodes: use mode User");
+          "a System pool cannot have Spot nodes: for a Spot pool, set mode to User");
       for (String size : List.of("count", "minCount")) {
         refuseIf(is(size, "0"), size, "a System pool needs at least 1 node");
       }
@@ -179,7 +185,7 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
           bound,
           automatic
               ? "enableAutoScaling requires both minCount and maxCount"
-              : "set enableAutoScaling to true, or remove the field");
+              : "can only be set when enableAutoScaling is true: enable autoscaling, or remove this field");
     }
     refuseIf(
         has("maxCount") && at("minCount").asInt() > at("maxCount").asInt(),

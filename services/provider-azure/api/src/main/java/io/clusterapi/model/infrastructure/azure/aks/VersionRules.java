@@ -33,7 +33,8 @@ public final class VersionRules {
         problems.invalid(
             resource.field("spec.kubernetesVersion"),
             embedded,
-            "spec.version is %s: set the version only in that field"
+            ("conflicts with the control plane's spec.version, which is %s: remove this field, and"
+                    + " set the version only in spec.version")
                 .formatted(version.isEmpty() ? "not set" : version));
       }
     }

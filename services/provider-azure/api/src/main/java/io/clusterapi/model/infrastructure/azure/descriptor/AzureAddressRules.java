@@ -57,8 +57,8 @@ final class AzureAddressRules {
             found.invalid(
                 path,
                 name,
-                ("a public IP address can belong to only one resource, and %s already uses this"
-                        + " one: choose another name")
+                ("a public IP address can belong to only one resource, and %s already uses the public IP"
+                        + " address with this name: choose another name")
                     .formatted(other));
           }
         });
@@ -66,7 +66,8 @@ final class AzureAddressRules {
   }
 
   static void update(ObjectNode object, ObjectNode old, Problems problems) {
-    String inUse = "the API server depends on it; create another cluster";
+    String inUse =
+        "the API server depends on this setting; to use another value, create another cluster";
     ChangedPaths.refuse(object, old, API + ".backendPool", inUse, problems);
     JsonNode frontends = Trees.at(object, API + ".frontendIPs");
     for (JsonNode before : Trees.at(old, API + ".frontendIPs")) {
@@ -81,7 +82,11 @@ final class AzureAddressRules {
     if (Trees.at(old, BASTION).isObject() && Trees.at(object, BASTION).isObject()) {
       for (String field : List.of(".publicIP.dnsName", ".publicIP.ipTags")) {
         ChangedPaths.refuse(
-            object, old, BASTION + field, "remove the bastion and add it again", problems);
+            object,
+            old,
+            BASTION + field,
+            "to change this value, remove the bastion and add it again",
+            problems);
       }
     }
     JsonNode subnets = Trees.at(object, SUBNETS);
@@ -111,7 +116,8 @@ final class AzureAddressRules {
       problems.invalid(
           path + "." + field,
           after.path(field),
-          "field is immutable while the name is %s: change the name too, which replaces the resource"
+          ("field is immutable on the existing resource %s: to change the value, also change the"
+                  + " resource's name, so that the provider replaces the resource")
               .formatted(name));
     }
   }
@@ -130,8 +136,8 @@ final class AzureAddressRules {
       problems.invalid(
           path + "." + field,
           value,
-          ("renaming to %s creates a new resource while %s still uses this value: change the value"
-                  + " too, or keep the old name")
+          ("changing the name to %s creates a second Azure resource, and the old resource %s still"
+                  + " uses this field's value, which the two cannot share: change this field too, or restore the old name")
               .formatted(name, holder));
     }
   }

@@ -39,7 +39,9 @@ final class AzureBalancerRules {
             at + ".name", balancer.path("name"), "another load balancer has this name");
       }
       if (edgeZone && !balancer.path("availabilityZones").isEmpty()) {
-        problems.forbidden(at + ".availabilityZones", "an edge zone has no availability zones");
+        problems.forbidden(
+            at + ".availabilityZones",
+            "cannot be set for a cluster in an edge zone, which has no availability zones");
       }
       if (field.equals("apiServerLB")) {
         apiServer(balancer, at, problems);
@@ -51,8 +53,8 @@ final class AzureBalancerRules {
         && Trees.text(network, "apiServerLB.type").equals("Public")) {
       problems.forbidden(
           path + ".controlPlaneOutboundLB",
-          "only allowed with an internal API server: the public load balancer already handles"
-              + " outbound traffic");
+          "can only be set when apiServerLB.type is Internal: a public API server load balancer"
+              + " already handles the control plane's outbound traffic");
     }
   }
 
@@ -66,7 +68,7 @@ final class AzureBalancerRules {
         problems.invalid(
             path + ".apiServerLB.frontendIPs[" + i + "].privateIP",
             address,
-            "must be within the subnet of the control plane, " + ranges);
+            "must be within the control plane's subnet, " + ranges);
       }
     }
   }
@@ -94,7 +96,8 @@ final class AzureBalancerRules {
             at + ".publicIP",
             internal
                 ? "an internal load balancer cannot have a public IP address"
-                : "an entry can have only one address: move the privateIP to a separate entry");
+                : "an entry of frontendIPs cannot have both a publicIP and a privateIP: move the privateIP"
+                    + " to a separate entry");
       }
       if (address.isEmpty()) {
         continue;
@@ -111,8 +114,9 @@ final class AzureBalancerRules {
           path + ".frontendIPs",
           frontends,
           internal
-              ? "an internal API server must have exactly one address, with a privateIP"
-              : "the API server must have exactly one public address, and at most one privateIP");
+              ? "an internal API server load balancer must have exactly one entry, which must set privateIP"
+              : "a public API server load balancer must have exactly one entry with a public IP address,"
+                  + " and at most one entry with a privateIP");
     }
   }
 
@@ -120,7 +124,8 @@ final class AzureBalancerRules {
     JsonNode count = balancer.path("frontendIPsCount");
     JsonNode frontends = balancer.path("frontendIPs");
     if (count.asInt(1) < 1 || count.asInt(1) > MOST_FRONTENDS) {
-      problems.invalid(path + ".frontendIPsCount", count, "must be 1 to " + MOST_FRONTENDS);
+      problems.invalid(
+          path + ".frontendIPsCount", count, "must be between 1 and " + MOST_FRONTENDS);
     } else if (frontends.size() > count.asInt(MOST_FRONTENDS)) {
       problems.invalid(
           path + ".frontendIPsCount",
@@ -153,7 +158,7 @@ final class AzureBalancerRules {
     }
     JsonNode idle = balancer.path("idleTimeoutInMinutes");
     if (idle.isInt() && (idle.asInt() < 4 || idle.asInt() > 30)) {
-      problems.invalid(path + ".idleTimeoutInMinutes", idle, "must be 4 to 30");
+      problems.invalid(path + ".idleTimeoutInMinutes", idle, "must be between 4 and 30");
     }
     JsonNode zones = balancer.path("availabilityZones");
     Set<String> distinct = new HashSet<>();

@@ -48,7 +48,8 @@ final class AzureClusterRules implements Rules {
       String path = "spec.networkSpec." + balancer + ".privateLinks";
       if (Trees.at(object, path).isArray()) {
         problems.forbidden(
-            path, "not supported; leave it out, and create the Private Link service in Azure");
+            path,
+            "not supported; leave this field out, and create the Private Link service in Azure");
       }
     }
   }

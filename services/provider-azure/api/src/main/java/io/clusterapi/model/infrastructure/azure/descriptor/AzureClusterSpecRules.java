@@ -127,7 +127,7 @@ final class AzureClusterSpecRules {
     JsonNode subnet = bastion.path("subnet");
     if (!subnet.path("name").asText(BASTION_SUBNET).equals(BASTION_SUBNET)) {
       problems.invalid(
-          path + ".subnet.name", subnet.path("name"), "Azure requires " + BASTION_SUBNET);
+          path + ".subnet.name", subnet.path("name"), "Azure requires the name " + BASTION_SUBNET);
     }
     ranges(subnet, path + ".subnet", problems);
     JsonNode ranges = subnet.path("cidrBlocks");
@@ -149,7 +149,7 @@ final class AzureClusterSpecRules {
       String at = subnet + ".securityGroup.securityRules[" + i + "]";
       JsonNode priority = rule.path("priority");
       if (priority.isInt() && (priority.asInt() < 100 || priority.asInt() > 4096)) {
-        problems.invalid(at + ".priority", priority, "must be 100 to 4096");
+        problems.invalid(at + ".priority", priority, "must be between 100 and 4096");
       }
       if (rule.has("source") && rule.has("sources")) {
         problems.forbidden(at + ".sources", "only one of source and sources may be set");
@@ -177,7 +177,7 @@ final class AzureClusterSpecRules {
         problems.invalid(
             path + ".cidrBlocks[" + i + "]",
             range,
-            "must be within the virtual network, %s: set cidrBlocks in both the vnet and the subnet"
+            "must be within the virtual network's ranges %s: set matching cidrBlocks for the vnet and the subnet"
                 .formatted(networks));
       }
     }

@@ -72,8 +72,9 @@ final class AzureIgnoredSettings {
           addIfSet(
               subnet,
               field,
-              ("subnet %s is the first to reference %s, so its settings apply: set the value there,"
-                      + " or choose another name")
+              ("this subnet shares a resource with the earlier subnet %s, and that resource, %s, gets"
+                      + " its settings only from the first subnet that references it: set the value on the"
+                      + " earlier subnet, or reference a resource with another name")
                   .formatted(Trees.text(first, "name"), name),
               found);
         }

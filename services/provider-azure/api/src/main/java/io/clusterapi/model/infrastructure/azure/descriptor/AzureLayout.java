@@ -65,9 +65,10 @@ final class AzureLayout implements UpstreamLayout {
         .findFirst()
         .map(
             policy ->
-                ("%s has the policy %s, which does not move. Its resource will be deleted with the"
-                        + " cluster. To keep a resource group or a network, remove its tag"
-                        + " sigs.k8s.io_cluster-api-provider-azure_cluster_NAME before the migration.")
+                ("%s has the reconcile policy %s, but the migration does not keep that policy, so"
+                        + " deleting the cluster later would also delete this Azure resource."
+                        + " To keep a resource group or a network, remove its tag"
+                        + " sigs.k8s.io_cluster-api-provider-azure_cluster_NAME in Azure before the migration.")
                     .formatted(MovingObjects.key(companion), policy));
   }
 

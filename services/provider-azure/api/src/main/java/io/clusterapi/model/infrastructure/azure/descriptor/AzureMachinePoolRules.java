@@ -114,7 +114,9 @@ final class AzureMachinePoolRules implements Rules {
     String limit = Trees.at(object, path).asText(usual);
     if (!limit.matches("[0-9]{1,4}%?")) {
       problems.invalid(
-          path, Trees.at(object, path), "must be a number from 0 to 9999, or a percentage: 25%");
+          path,
+          Trees.at(object, path),
+          "must be a number from 0 to 9999, or a percentage such as 25%");
     }
     return limit.matches("0+%?");
   }

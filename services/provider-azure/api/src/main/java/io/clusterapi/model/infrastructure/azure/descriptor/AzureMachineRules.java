@@ -56,7 +56,9 @@ final class AzureMachineRules implements Rules {
             ChangedPaths.refuse(object, old, "spec." + field, problems);
           }
           if (!Trees.text(old, "spec.providerID").isEmpty()) {
-            String advice = "the virtual machine already exists; use a new template";
+            String advice =
+                "the virtual machine already exists; to change this value, replace the Machine by using"
+                    + " a new AzureMachineTemplate";
             FIXED_WITH_MACHINE.forEach(
                 field -> ChangedPaths.refuse(object, old, "spec." + field, advice, problems));
           }

@@ -100,9 +100,9 @@ final class AzureMachineSpecRules {
       String at = path + ".dataDisks[" + i + "]";
       JsonNode lun = disk.path("lun");
       if (lun.isInt() && (lun.asInt() < 0 || lun.asInt() > MOST_LUN)) {
-        problems.invalid(at + ".lun", lun, "must be 0 to " + MOST_LUN);
+        problems.invalid(at + ".lun", lun, "must be between 0 and " + MOST_LUN);
       } else if (lun.isInt() && !luns.add(lun.asInt())) {
-        problems.invalid(at + ".lun", lun, "another disk has this number");
+        problems.invalid(at + ".lun", lun, "another data disk has the same LUN");
       }
       size(disk.path("diskSizeGB"), at + ".diskSizeGB", problems);
     }
@@ -156,7 +156,7 @@ final class AzureMachineSpecRules {
 
   private static void size(JsonNode size, String path, Problems problems) {
     if (size.isInt() && (size.asInt() < 1 || size.asInt() > LARGEST_DISK)) {
-      problems.invalid(path, size, "must be 1 to " + LARGEST_DISK);
+      problems.invalid(path, size, "must be between 1 and " + LARGEST_DISK);
     }
   }
 
@@ -183,7 +183,9 @@ final class AzureMachineSpecRules {
         && (interfaces.size() > 1
             || !interfaces.path(0).path("subnetName").asText(subnet).equals(subnet))) {
       problems.forbidden(
-          path + ".subnetName", "cannot be used together with networkInterfaces of another subnet");
+          path + ".subnetName",
+          "cannot be set when networkInterfaces has several entries, or when the only entry of"
+              + " networkInterfaces specifies a different subnet");
     }
     for (int i = 0; i < interfaces.size(); i++) {
       JsonNode addresses = interfaces.get(i).path("privateIPConfigs");

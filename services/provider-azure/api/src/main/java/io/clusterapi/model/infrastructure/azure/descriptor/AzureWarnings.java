@@ -39,11 +39,13 @@ final class AzureWarnings {
     }
     if (ofSystem || !UNCACHED_STORAGE.contains(type)) {
       problems.warn(
-          "%s.managedDisk.storageAccountType is %s: use one of %s, or, for data disks only, %s"
+          ("%s.managedDisk.storageAccountType is %s, which is not a valid type for this disk: use"
+                  + " one of %s. Data disks can also use %s")
               .formatted(path, type, OS_STORAGE, UNCACHED_STORAGE));
     } else if (!Trees.text(disk, "cachingType").equals("None")) {
       problems.warn(
-          "%s.cachingType: Azure does not support caching for %s: set None".formatted(path, type));
+          "%s.cachingType: Azure does not support caching for disks of type %s: set cachingType to None"
+              .formatted(path, type));
     }
   }
 
@@ -51,7 +53,9 @@ final class AzureWarnings {
     boolean own = Trees.text(boot, "storageAccountType").equals("UserManaged");
     if (own && !boot.has("userManaged")) {
       problems.warn(
-          path + " specifies no storage account, so Azure uses a managed one: set userManaged");
+          path
+              + " has the type UserManaged but specifies no storage account, so Azure uses a managed"
+              + " account: specify your account in userManaged");
     } else if (!own && boot.has("userManaged")) {
       problems.warn(path + ".userManaged has no effect: set storageAccountType to UserManaged");
     }
@@ -62,7 +66,8 @@ final class AzureWarnings {
     if (type.equals("ConfidentialVM")) {
       problems.warn(
           path
-              + ".securityType: ConfidentialVM needs a disk setting that is not supported: use TrustedLaunch");
+              + ".securityType: ConfidentialVM needs a disk setting that this provider does not support:"
+              + " use TrustedLaunch");
     } else if (type.isEmpty()
         && profile.path("uefiSettings").valueStream().anyMatch(JsonNode::asBoolean)) {
       problems.warn(path + ".uefiSettings needs a securityType: set TrustedLaunch");

@@ -72,7 +72,7 @@ public final class WindowsRules {
         && !outer.isEmpty()
         && !outer.equals(Trees.text(object, holder + ANNOTATIONS + SERVER))) {
       problems.warn(
-          "%s has no effect on machines: set it in %smetadata.annotations"
+          "%s has no effect on machines: move the annotation to %smetadata.annotations"
               .formatted(ANNOTATIONS + SERVER, holder));
     }
   }
@@ -86,8 +86,8 @@ public final class WindowsRules {
       problems.invalid(
           path,
           Trees.text(pool, path),
-          "cannot be changed once the scale set exists: keep the annotation, and specify another"
-              + " image in spec.template.image");
+          "cannot be changed once the scale set exists: restore the annotation's previous value."
+              + " To use another image, specify it in spec.template.image");
     }
   }
 }

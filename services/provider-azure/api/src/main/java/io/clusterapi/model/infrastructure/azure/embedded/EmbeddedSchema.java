@@ -50,7 +50,8 @@ public final class EmbeddedSchema {
         problems.invalid(
             resource.azureNameField(),
             resource.name(),
-            "is also the name in Azure, unless you set spec.azureName: " + error.publicDetail());
+            "must be a valid Azure name, because spec.azureName is not set: "
+                + error.publicDetail());
       } else if (error.type() != FieldError.Type.REQUIRED) {
         problems.add(error.at(resource.field(error.path())));
       } else if (complete && isNeeded(resource, error.path())) {

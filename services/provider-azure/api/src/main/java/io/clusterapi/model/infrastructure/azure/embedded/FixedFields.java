@@ -54,7 +54,7 @@ record FixedFields(EmbeddedResource resource, Problems problems) {
         switch (resource.kind()) {
           case AGENT_POOL -> "add a MachinePool with the new value, and then delete this pool";
           case MANAGED_CLUSTER -> "create a new cluster";
-          default -> "declare another resource under a new name";
+          default -> "to use another value, declare another resource under a new name";
         };
     problems.immutable(path, after, before, advice);
   }

@@ -28,27 +28,29 @@ final class TextForm {
           form(
               "arm-id",
               "(?i)/subscriptions/%s/resourceGroups/%1$s(/%1$s/%1$s){0,8}".formatted(SEGMENT),
-              "be an ID such as /subscriptions/ID/resourceGroups/NAME; its names may have only letters, digits and -_.()"),
+              "be an Azure resource ID such as /subscriptions/ID/resourceGroups/NAME; the names in the"
+                  + " ID may have only letters, digits, hyphens, underscores, dots and parentheses"),
           form(
               "group-name",
               "[-\\w.()]{0,89}[-\\w()]",
-              "have at most 90 letters, digits and -_.(), and not end with a dot"),
+              "have at most 90 characters (letters, digits, hyphens, underscores, dots and"
+                  + " parentheses), and not end with a dot"),
           form(
               "network-name",
               "\\p{Alnum}[-\\w.]{0,62}\\w",
-              "have 2 to 64 letters, digits and -_." + ENDS),
+              "have 2 to 64 characters (letters, digits, hyphens, underscores and dots)" + ENDS),
           form(
               "subnet-name",
               "\\p{Alnum}([-\\w.]{0,78}\\w)?",
-              "have at most 80 letters, digits and -_." + ENDS),
+              "have at most 80 characters (letters, digits, hyphens, underscores and dots)" + ENDS),
           form(
               "cluster-name",
               "\\p{Alnum}([-\\w]{0,61}\\p{Alnum})?",
-              "have at most 63 letters, digits and -_" + ENDS),
+              "have at most 63 characters (letters, digits, hyphens and underscores)" + ENDS),
           form(
               "dns-prefix",
               "\\p{Alnum}([-\\p{Alnum}]{0,52}\\p{Alnum})?",
-              "have at most 54 letters, digits and hyphens" + ENDS),
+              "have at most 54 characters (letters, digits and hyphens)" + ENDS),
           form(
               "pool-name",
               "[a-z][a-z0-9]{0,11}",
@@ -56,11 +58,11 @@ final class TextForm {
           form(
               "user-name",
               "[A-Za-z][-\\w]*",
-              "have only letters, digits and -_, and begin with a letter"),
+              "have only letters, digits, hyphens and underscores, and begin with a letter"),
           form(
               "secret-key",
               "[-\\w][-\\w.]{0,252}",
-              "have only letters, digits and -_., and not begin with a dot"),
+              "have only letters, digits, hyphens, underscores and dots, and not begin with a dot"),
           form(
               "region",
               "[A-Za-z][A-Za-z0-9]{0,63}",
@@ -70,8 +72,11 @@ final class TextForm {
           form(
               "taint",
               "[-\\w./]+(=[-\\w.]*)?:(NoSchedule|PreferNoSchedule|NoExecute)",
-              "be key=value:effect, with NoSchedule, PreferNoSchedule or NoExecute"),
-          form("proxy", "https?://[^@\\s]+", "be an http or https URL without user and password"),
+              "have the form key=value:effect, where effect is NoSchedule, PreferNoSchedule or NoExecute"),
+          form(
+              "proxy",
+              "https?://[^@\\s]+",
+              "be an http or https URL without a user name or password"),
           form("time-of-day", "([01]\\d|2[0-3]):[0-5]\\d", "be a time of day, such as 02:30"),
           form("offset", "[-+][01]\\d:[0-5]\\d", "be an offset from UTC, such as +01:00"),
           form("date", parsedBy(LocalDate::parse), "be a date, such as 2030-12-24"),

@@ -74,7 +74,7 @@ final class ControlPlaneChanges {
     spec.refuseIf(
         spec.at(admins).isEmpty() && !stored.at(admins).isEmpty(),
         admins,
-        "must keep at least one group");
+        "must keep at least one admin group");
     Set<JsonNode> kept =
         spec.at("addonProfiles")
             .valueStream()

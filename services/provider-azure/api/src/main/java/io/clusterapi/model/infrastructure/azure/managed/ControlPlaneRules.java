@@ -33,7 +33,8 @@ final class ControlPlaneRules extends DeprecatedRules {
 
   @Override
   void check(SpecCheck spec) {
-    spec.refuse("fleetsMember", "leave it out, and join the fleet in Azure");
+    spec.refuse(
+        "fleetsMember", "leave this field out, and add the cluster to the fleet directly in Azure");
     spec.refuse("extensions", "use addonProfiles or a HelmChartProxy");
     spec.refuse("asoManagedClusterPatches", "use an AzureASOManagedControlPlane");
     spec.refuse("virtualNetwork.subnet.privateEndpoints", "leave it out");
@@ -100,7 +101,7 @@ final class ControlPlaneRules extends DeprecatedRules {
     spec.refuseIf(
         spec.is("networkPlugin", "kubenet"),
         "networkPluginMode",
-        "does not work with kubenet: use networkPlugin: azure");
+        "cannot be set when networkPlugin is kubenet: set networkPlugin to azure");
     boolean cilium = spec.is("networkPolicy", "cilium");
     spec.refuseIf(
         cilium && spec.is("networkDataplane", "azure"),
@@ -109,7 +110,7 @@ final class ControlPlaneRules extends DeprecatedRules {
     spec.refuseIf(
         spec.is("networkDataplane", "cilium") && !(cilium && spec.has("networkPluginMode")),
         "networkDataplane",
-        "needs networkPluginMode: overlay and networkPolicy: cilium");
+        "the cilium data plane requires networkPluginMode to be overlay and networkPolicy to be cilium");
     List<String> sources = List.of("managedOutboundIPs", "outboundIPs", "outboundIPPrefixes");
     spec.refuseIf(
         sources.stream().filter(spec.at("loadBalancerProfile")::has).count() > 1,
@@ -123,9 +124,9 @@ final class ControlPlaneRules extends DeprecatedRules {
     spec.refuseIf(
         Cidrs.valid(network) && Cidrs.valid(subnet) && !Cidrs.contains(network, subnet),
         "virtualNetwork.subnet.cidrBlock",
-        "must be within the network, "
+        "must be within the virtual network's range "
             + network
-            + ": set cidrBlock in both the network and the subnet");
+            + ": set a matching cidrBlock for the network and the subnet");
     spec.match("dnsServiceIP", ".*\\.10", "must be an address that ends in .10");
     String ranges = "apiServerAccessProfile.authorizedIPRanges";
     Cidrs.checkAll(spec.at(ranges), spec.pathOf(ranges), spec.problems());

@@ -67,7 +67,7 @@ public class DeprecatedRules implements Rules {
     if (isTemplate(object)) {
       TemplateRules.metadata(object, problems);
       for (String field : List.of("controlPlaneEndpoint", "providerIDList")) {
-        spec.refuse(field, "the provider sets it on each object created from the template");
+        spec.refuse(field, "the provider sets this field on each object created from the template");
       }
     } else {
       checkComplete(spec);

@@ -142,7 +142,8 @@ final class PoolRules extends DeprecatedRules {
     spec.refuseIf(
         !isPortRange(spec.text(ports)),
         ports,
-        "must be a port from 1024 to 60999, a space, and a higher port from 32768 to 65000");
+        "must be the first and last port of a range, separated by a space: the first from 1024"
+            + " to 60999, and the last from 32768 to 65000");
   }
 
   private static boolean isPortRange(String text) {

@@ -14,7 +14,8 @@ final class BackendRules {
   static void requireOneBackend(JsonNode object, String spec, Problems problems) {
     JsonNode backend = Trees.at(object, spec + ".backend");
     if (!backend.has("docker") && !backend.has("inMemory")) {
-      problems.required(spec + ".backend.docker", "set it; {} is sufficient");
+      problems.required(
+          spec + ".backend.docker", "must be set; an empty object, {}, is sufficient");
     }
   }
 
@@ -25,7 +26,7 @@ final class BackendRules {
       problems.invalid(
           path,
           image,
-          "must be a valid image reference or a part of one, such as kindest/node:v1.34.3");
+          "must be a valid image repository, tag or full reference, such as kindest/node:v1.34.3");
     }
   }
 }

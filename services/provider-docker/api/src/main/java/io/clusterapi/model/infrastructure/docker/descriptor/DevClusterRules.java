@@ -36,7 +36,8 @@ record DevClusterRules(boolean template) implements Rules {
       existing
           .filter(old -> !Trees.at(old, PUBLISHED).equals(Trees.at(object, PUBLISHED)))
           .ifPresent(
-              old -> problems.forbidden(PUBLISHED, "the provider sets it: leave it as it is"));
+              old ->
+                  problems.forbidden(PUBLISHED, "the provider sets this field: do not change it"));
     }
   }
 }

@@ -30,7 +30,8 @@ record DevMachineRules(boolean template) implements Rules {
     if (template) {
       if (!Trees.at(object, spec + ".providerID").isMissingNode()) {
         problems.forbidden(
-            spec + ".providerID", "cannot be set in a template: it belongs to one machine");
+            spec + ".providerID",
+            "cannot be set in a template: the value is specific to one machine");
       }
       TemplateRules.metadata(object, problems);
       TemplateRules.immutable(object, existing, spec, problems);

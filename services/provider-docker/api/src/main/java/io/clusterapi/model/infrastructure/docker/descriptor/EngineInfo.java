@@ -12,13 +12,14 @@ public final class EngineInfo {
   /** Why the engine cannot run nodes, as words after "the engine"; empty if it may. */
   public static Optional<String> findObstacle(JsonNode info) {
     if (info.path("OSType").asText().equals("windows")) {
-      return Optional.of("runs Windows containers; switch it to Linux containers");
+      return Optional.of("runs Windows containers; switch the engine to Linux containers");
     }
     boolean hasNoCgroups =
         info.path("CgroupVersion").asText().equals("1")
             || info.path("CgroupDriver").asText().equals("none");
     return isRootless(info) && hasNoCgroups
-        ? Optional.of("is rootless without cgroups; use cgroup v2 and systemd's Delegate=yes")
+        ? Optional.of(
+            "runs rootless without cgroup support; use cgroup v2 and set Delegate=yes in systemd")
         : Optional.empty();
   }
 

@@ -35,8 +35,8 @@ final class MaasLayout implements UpstreamLayout {
       if (cluster.at("/status/network/dnsName").asText().isEmpty()) {
         objects.refuse(
             cluster,
-            ("has a custom spec.controlPlaneEndpoint, %s.\nUpstream would point that name to the"
-                    + " machines, so this cluster cannot be moved there.")
+            ("has a custom spec.controlPlaneEndpoint, %s.\nThe upstream provider would point that DNS"
+                    + " name to the machines, so this cluster cannot be moved to upstream Cluster API.")
                 .formatted(cluster.at("/spec/controlPlaneEndpoint/host").asText()));
       }
     }
@@ -46,7 +46,7 @@ final class MaasLayout implements UpstreamLayout {
             template ->
                 objects.refuse(
                     template,
-                    "has a kind that upstream lacks.\nA MAAS cluster that uses a ClusterClass"
-                        + " cannot be moved there."));
+                    "is of a kind that the upstream provider does not have.\nA MAAS cluster that uses a"
+                        + " ClusterClass cannot be moved to upstream Cluster API."));
   }
 }

@@ -36,7 +36,9 @@ final class MaasMachineRules implements Rules {
         old -> {
           IMMUTABLE.forEach(path -> ChangedPaths.refuse(object, old, path, problems));
           if (!Trees.text(old, "spec.systemID").isEmpty()) {
-            String advice = "a MAAS machine is already allocated; use a new template";
+            String advice =
+                "a MAAS machine is already allocated; to change this value, replace the Machine by using"
+                    + " a new MaasMachineTemplate";
             FIXED_WITH_HOST.forEach(
                 path -> ChangedPaths.refuse(object, old, path, advice, problems));
           }

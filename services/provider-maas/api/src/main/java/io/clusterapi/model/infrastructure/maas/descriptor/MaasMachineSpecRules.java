@@ -16,7 +16,10 @@ final class MaasMachineSpecRules {
         || image.endsWith("/")
         || image.chars().filter(c -> c == '/').count() > 1) {
       problems.invalid(
-          path + ".image", image, "must be the name of a custom image, or system/series");
+          path + ".image",
+          image,
+          "must be the name of a custom image, or an operating system and release in the form"
+              + " system/series, such as ubuntu/noble");
     }
     JsonNode tags = spec.path("tags");
     for (int i = 0; i < tags.size(); i++) {

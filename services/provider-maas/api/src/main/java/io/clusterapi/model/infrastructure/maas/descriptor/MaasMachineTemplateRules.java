@@ -21,7 +21,8 @@ final class MaasMachineTemplateRules implements Rules {
     for (String field : List.of("providerID", "systemID")) {
       if (!Trees.at(object, SPEC + "." + field).isMissingNode()) {
         problems.forbidden(
-            SPEC + "." + field, "cannot be set in a template: it belongs to one machine");
+            SPEC + "." + field,
+            "cannot be set in a template: the value is specific to one machine");
       }
     }
     MaasMachineSpecRules.check(Trees.at(object, SPEC), SPEC, problems);

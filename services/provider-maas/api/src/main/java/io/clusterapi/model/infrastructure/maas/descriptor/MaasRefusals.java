@@ -18,14 +18,14 @@ public final class MaasRefusals {
         ? List.of(
             FieldError.forbidden(
                 path + ".lxdConfig.enabled",
-                "virtual machine hosts on control plane machines are not supported: leave it out"))
+                "using control plane machines as LXD virtual machine hosts is not supported: leave this field out"))
         : List.of();
   }
 
   public static List<FieldError> ofMachine(JsonNode spec, String path) {
     Problems problems = new Problems();
     String detail =
-        "virtual machines on LXD hosts are not supported: leave it out in a new template";
+        "virtual machines on LXD hosts are not supported: leave this field out in a new template";
     if (spec.at("/lxd/enabled").asBoolean()) {
       problems.forbidden(path + ".lxd.enabled", detail);
     }

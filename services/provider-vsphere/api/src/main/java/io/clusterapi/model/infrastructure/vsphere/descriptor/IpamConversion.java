@@ -76,7 +76,8 @@ final class IpamConversion {
             .or(() -> subnet.map(net -> new Ip(net.last().subtract(BigInteger.ONE), net.bits())));
     if (start.isPresent() != end.isPresent()) {
       throw spec.refuse(
-          start.isEmpty() ? "start" : "end", "is missing: set both start and end, or subnet");
+          start.isEmpty() ? "start" : "end",
+          "is missing: either set both start and end, or set subnet");
     }
     if (start.isEmpty()) {
       return;

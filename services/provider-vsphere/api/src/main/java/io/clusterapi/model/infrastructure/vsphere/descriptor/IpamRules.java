@@ -60,7 +60,7 @@ final class IpamRules {
           problems.invalid(
               path,
               text,
-              "must be in the network %s/%d of the pool's first address"
+              "must be within %s/%d, the network defined by the pool's first address and its prefix"
                   .formatted(network.get().firstAddress(), spec.path("prefix").asInt()));
         }
       }

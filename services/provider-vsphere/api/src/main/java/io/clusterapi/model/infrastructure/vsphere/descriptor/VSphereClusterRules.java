@@ -54,7 +54,8 @@ final class VSphereClusterRules implements Rules {
 
   private static void keepEndpoint(ObjectNode object, ObjectNode old, Problems problems) {
     String advice =
-        "the Cluster and its certificates already use this endpoint; create another cluster";
+        "the Cluster and its certificates already use this endpoint; to use another endpoint,"
+            + " create another cluster";
     ChangedPaths.refuse(object, old, HOST, advice, problems);
     // The provider fills in a missing port.
     if (Trees.at(object, PORT).isInt() && Trees.at(old, PORT).isInt()) {

@@ -103,8 +103,8 @@ final class VSphereConversion {
       if (wanted != null && wanted.asBoolean()) {
         throw scope.refuse(
             field,
-            "the provider does not create tags: attach the tag of this name and category in"
-                + " vCenter and leave the field out");
+            "the provider does not create tags: leave this field out, and in vCenter create and"
+                + " attach the tag that the fields name and tagCategory specify");
       }
     }
   }

@@ -75,8 +75,7 @@ final class VSphereFieldRules {
     if (spec.has("guestSoftPowerOffTimeoutSeconds") && !trySoft) {
       problems.forbidden(
           path + ".guestSoftPowerOffTimeoutSeconds",
-          "can only be set when powerOffMode is trySoft; soft waits indefinitely, and hard does"
-              + " not wait");
+          "can only be set when powerOffMode is trySoft; the modes soft and hard have no timeout");
     }
   }
 

@@ -56,8 +56,8 @@ final class VSphereLayout implements UpstreamLayout {
     if (!name(claim).matches(Pattern.quote(name(machine)) + "-\\d+-\\d+")) {
       objects.refuse(
           claim,
-          ("is not named after its %s %s, which would lose its IP address in the move.\nReplace the"
-                  + " Machine with one that does not set spec.naming.")
+          ("is not named after its %s %s, so that machine would lose its IP address in the"
+                  + " move.\nReplace the Machine with one that does not set spec.naming.")
               .formatted(MACHINE, name(machine)));
     }
     setOwner(claim, machine).put("controller", true);

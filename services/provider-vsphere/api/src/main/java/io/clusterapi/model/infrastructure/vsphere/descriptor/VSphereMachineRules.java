@@ -52,7 +52,8 @@ final class VSphereMachineRules implements Rules {
                     object,
                     old,
                     "spec.network.devices",
-                    "the virtual machine has already been cloned; use a new template",
+                    "the virtual machine has already been cloned; to change this value, replace the Machine"
+                        + " by using a new VSphereMachineTemplate",
                     problems));
   }
 

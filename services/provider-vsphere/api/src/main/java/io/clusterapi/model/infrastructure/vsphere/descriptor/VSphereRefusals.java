@@ -21,10 +21,11 @@ public final class VSphereRefusals {
   public static final Diagnosis NO_ENDPOINT =
       Diagnosis.at(
           "spec.controlPlaneEndpoint.host",
-          "expected the address at which kube-vip or a load balancer serves the API, found"
-              + " none: the provider does not create one on vSphere, so you must set it");
+          "no address is set, and the provider does not create a load balancer on vSphere: you"
+              + " must set this field to the address at which kube-vip or your load balancer serves the"
+              + " Kubernetes API");
 
-  private static final String UNSUPPORTED = "not supported: leave it out in a new template";
+  private static final String UNSUPPORTED = "not supported: leave this field out in a new template";
 
   private VSphereRefusals() {}
 
