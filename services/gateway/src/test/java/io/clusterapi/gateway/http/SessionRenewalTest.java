@@ -53,12 +53,35 @@ class SessionRenewalTest extends TwoGateways {
     failRefreshes(400, "invalid_grant");
 
     clock.advance(Duration.ofMinutes(1));
-    await().until(() -> statusAt(first) == 401);
+    // The check of a watch also renews, so either gateway may be the one that asks the issuer.
+    await().until(() -> statusAt(first) == 401 || statusAt(second) == 401);
     clock.advance(Duration.ofSeconds(5));
 
-    assertThat(statusAt(second)).isEqualTo(401);
+    assertThat(List.of(statusAt(first), statusAt(second))).containsOnly(401);
     watches.forEach(SessionRenewalTest::assertEnds);
     assertThat(administer("oidc:olga", false).body().path("sessions")).isEmpty();
+  }
+
+  @Test
+  void aGatewayThatLostTheClaimLearnsOfARefusalWithinFiveSeconds() {
+    CompletableFuture<Void> release = new CompletableFuture<>();
+    issuer.behavior.beforeRefresh = release::join;
+    failRefreshes(400, "invalid_grant");
+    clock.advance(Duration.ofMinutes(1));
+    try {
+      assertThat(statusAt(second)).isEqualTo(200);
+      await().until(() -> issuer.refreshes.get() == 1);
+      assertThat(statusAt(first)).isEqualTo(200);
+    } finally {
+      release.complete(null);
+    }
+    await().until(() -> statusAt(second) == 401);
+    assertThat(statusAt(first)).as("the answer from the cache").isEqualTo(200);
+
+    clock.advance(Duration.ofSeconds(5));
+
+    assertThat(statusAt(first)).isEqualTo(401);
+    assertThat(issuer.refreshes).hasValue(1);
   }
 
   @Test
