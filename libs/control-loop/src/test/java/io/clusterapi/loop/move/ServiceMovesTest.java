@@ -109,7 +109,8 @@ class ServiceMovesTest {
     List<MoveEntry> all = moves.list(namespace);
     List<MoveEntry> arrived = all.stream().filter(MoveEntry::arrived).toList();
 
-    assertThatThrownBy(() -> moves.remove(move.id(), arrived)).hasMessageContaining("is HELD");
+    assertThatThrownBy(() -> moves.remove(move.id(), arrived))
+        .hasMessageContaining("is in phase HELD");
     assertThatThrownBy(() -> moves.release(move.id())).hasMessageContaining("not been committed");
     assertThatThrownBy(() -> moves.hold(move(Side.SOURCE))).hasMessageContaining("is in progress");
     moves.advance(move.in(Phase.ABORTED), Phase.HELD);
