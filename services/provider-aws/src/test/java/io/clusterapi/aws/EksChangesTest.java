@@ -78,6 +78,9 @@ class EksChangesTest extends ChangesContract {
             "AWSManagedControlPlane spec.addons.serviceAccountRoleARN",
             "the part remembers a removal, which EksTest follows into EKS"),
         Map.entry(
+            "AWSManagedControlPlane spec.controlPlaneScalingConfig",
+            "the part remembers a removal, which EksUpdatesTest follows into EKS"),
+        Map.entry(
             "AWSManagedControlPlane spec.identityRef",
             "names another object, so a condition judges it"),
         Map.entry(
