@@ -116,12 +116,22 @@ public final class ObjectShape {
 
   /**
    * Equal except for what only people read: reasons and messages of conditions, whether a condition
-   * that does not hold is False or Unknown, and conditions that are not in {@link #ACTED_UPON}.
+   * that does not hold is False or Unknown, conditions that are not in {@link #ACTED_UPON}, and a
+   * Cluster's {@code status.freshness}.
    */
   public static boolean sameButForWording(ObjectNode one, ObjectNode other) {
     return sameBut(one, other, Set.of("metadata", "status"))
         && sameBut(one.path("metadata"), other.path("metadata"), VERSION)
-        && sameButForWording(one.path("status"), other.path("status"));
+        && sameButForWording(statusWithoutFreshness(one), statusWithoutFreshness(other));
+  }
+
+  private static JsonNode statusWithoutFreshness(ObjectNode object) {
+    JsonNode status = object.path("status");
+    if (status instanceof ObjectNode fields && fields.has("freshness")) {
+      ObjectNode copy = fields.objectNode().setAll(fields);
+      return copy.without("freshness");
+    }
+    return status;
   }
 
   private static boolean sameButForWording(JsonNode one, JsonNode other) {

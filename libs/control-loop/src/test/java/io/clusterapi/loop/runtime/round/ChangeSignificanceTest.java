@@ -12,6 +12,7 @@ import io.clusterapi.loop.runtime.snapshot.ClusterState.LoadedObject;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.core.MachineStatus;
@@ -19,6 +20,7 @@ import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -78,6 +80,21 @@ class ChangeSignificanceTest {
   }
 
   @Test
+  void theFreshnessOfAClusterMayWaitUnlessAnotherFieldChanges() throws IOException {
+    String dated = "\"freshness\":{\"version\":\"v1.35.0\"}";
+    LoadedObject before = cluster("Provisioning", "");
+    LoadedObject reported = cluster("Provisioning", "," + dated);
+    LoadedObject upgraded = cluster("Provisioning", "," + dated.replace("35", "36"));
+
+    assertThat(significance.mayWait(before, reported)).isTrue();
+    assertThat(significance.mayWait(reported, upgraded)).isTrue();
+    assertThat(significance.mayWait(reported, before)).isTrue();
+    assertThat(significance.mayWait(before, cluster("Provisioned", "," + dated))).isFalse();
+    assertThat(significance.mayWait(reported, cluster("Provisioning", ",\"observedGeneration\":1")))
+        .isFalse();
+  }
+
+  @Test
   void whatIsDeclaredIsToldAgainWhenItReadsOtherwise() {
     LoadedObject before = machine(of -> {});
     assertThat(significance.declaresTheSame(before, machine(of -> of.getSpec().version = "v2")))
@@ -124,6 +141,19 @@ class ChangeSignificanceTest {
             .withMessage(message)
             .withLastTransitionTime("2026-01-01T00:00:00Z")
             .build());
+  }
+
+  private static LoadedObject cluster(String phase, String otherFields) throws IOException {
+    String text =
+        """
+        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"c1"},
+         "status":{"phase":"%s"%s}}
+        """
+            .formatted(phase, otherFields);
+    ObjectNode tree = Mapper.json().readValue(text, ObjectNode.class);
+    return LoadedObject.of(
+        new StoredResource(Kinds.of(Cluster.class), "u2", "default", "c1", "c1", 1, tree),
+        (com.fasterxml.jackson.databind.JsonNode) null);
   }
 
   private static LoadedObject machine(Consumer<Machine> change) {
