@@ -19,7 +19,13 @@ jobs:
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: 17
+        java-version: 25
+    - uses: actions/setup-python@v6
+      with:
+        python-version-file: .python-version
+    - uses: actions/setup-node@v6
+      with:
+        node-version: 26
     - name: Check that the sources have the tag's version
       run: |
         deploy/release/set-version "${GITHUB_REF_NAME#v}"

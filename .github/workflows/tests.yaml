@@ -13,9 +13,6 @@ jobs:
   quick:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    strategy:
-      matrix:
-        java: [17, 21, 25]
     steps:
     - uses: actions/checkout@v5
       with:
@@ -23,7 +20,7 @@ jobs:
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: ${{ matrix.java }}
+        java-version: 25
         cache: maven
     - run: mvn -B -ntp verify
 

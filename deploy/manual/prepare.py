@@ -24,7 +24,7 @@ from markdown_it.token import Token
 from mdit_py_plugins.anchors import anchors_plugin
 from pygments import highlight
 from pygments.formatters import HtmlFormatter
-from pygments.lexers import TextLexer, get_lexer_by_name
+from pygments.lexers import TextLexer, get_lexer_by_alias
 from pygments.util import ClassNotFound
 
 SETTINGS = Path(__file__).parent
@@ -36,7 +36,7 @@ Navigation = list[dict[str, "str | Navigation"]]
 
 def render_code(_renderer: object, tokens: list[Token], index: int, *_: object) -> str:
     try:
-        lexer = get_lexer_by_name(tokens[index].info.strip())
+        lexer = get_lexer_by_alias(tokens[index].info.strip())
     except ClassNotFound:
         lexer = TextLexer()
     return str(highlight(tokens[index].content, lexer, HtmlFormatter(wrapcode=True)))

@@ -447,6 +447,8 @@ spec:
                       type: string
                     osImage:
                       type: string
+                    runningInUserNamespace:
+                      type: boolean
                     swap:
                       properties:
                         capacity:
@@ -455,8 +457,6 @@ spec:
                       type: object
                     systemUUID:
                       type: string
-                    runningInUserNamespace:
-                      type: boolean
                   required:
                     - architecture
                     - bootID

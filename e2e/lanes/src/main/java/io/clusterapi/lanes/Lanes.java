@@ -63,7 +63,7 @@ public final class Lanes {
         new Plan(
             TestClass.findAll(ROOT),
             Durations.read(Path.of(Durations.FILE)),
-            System.getenv("CAPI_TEST_NEWEST_JAVA"));
+            System.getenv("CAPI_TEST_OLDEST_JAVA"));
     Inputs inputs =
         new Inputs(ROOT, new Git(ROOT).run("ls-files", "-z", "-co", "--exclude-standard"));
     String settings =

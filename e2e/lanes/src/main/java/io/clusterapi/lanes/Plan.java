@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Chooses the parts of a run. */
-record Plan(List<TestClass> classes, Durations durations, String newestJava) {
+record Plan(List<TestClass> classes, Durations durations, String oldestJava) {
   /** CI runs one of so many shares. Raise this when balanced shares take over 40 minutes. */
   static final int SHARES = 7;
 
@@ -87,7 +87,7 @@ record Plan(List<TestClass> classes, Durations durations, String newestJava) {
     List<TestClass> chosen = named(RELEASED, REAL_CLUSTER);
     chosen.addAll(select(test -> rotates(test) && turnsSinceShare(test, turn) == 0));
     chosen.addAll(added);
-    List<Part> parts = new ArrayList<>(List.of(pairs(turn % PAIR_SHARES, "-Pci"), newestJdk()));
+    List<Part> parts = new ArrayList<>(List.of(pairs(turn % PAIR_SHARES, "-Pci"), oldestJdk()));
     parts.addAll(group(chosen, "-Pci -Dgroups=ci -Dtest.left-out=long", false));
     // With the longest parts first, both workers finish at about the same time.
     parts.sort(Comparator.comparingInt((Part part) -> durations.secondsOf(part)).reversed());
@@ -109,7 +109,7 @@ record Plan(List<TestClass> classes, Durations durations, String newestJava) {
     List<Part> parts = new ArrayList<>();
     if (patterns.isEmpty()) {
       chosen.addAll(select(test -> fullSize || !test.tags().isEmpty()));
-      parts.addAll(List.of(daily(), newestJdk(), containers()));
+      parts.addAll(List.of(daily(), oldestJdk(), containers()));
     }
     boolean withPairs = chosen.removeAll(named(PAIRS));
     // The short classes go first, since they find the most in a minute.
@@ -157,9 +157,9 @@ record Plan(List<TestClass> classes, Durations durations, String newestJava) {
         "pairs-" + share, command.formatted(SIMULATION, options, share), named(PAIRS), false);
   }
 
-  private Part newestJdk() {
-    String command = SIMULATION + " -Dtest=LifeTest -Djvm=" + newestJava;
-    return Part.fixed("newest-jdk", command, named(LIFE), false);
+  private Part oldestJdk() {
+    String command = SIMULATION + " -Dtest=LifeTest -Djvm=" + oldestJava;
+    return Part.fixed("oldest-jdk", command, named(LIFE), false);
   }
 
   /** Classes with the same program share a JVM. */

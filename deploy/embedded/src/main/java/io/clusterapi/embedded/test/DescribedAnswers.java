@@ -3,19 +3,17 @@ package io.clusterapi.embedded.test;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonMetaSchema;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.NonValidationKeyword;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.oas.OpenApi30;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.dialect.Dialects;
+import com.networknt.schema.keyword.NonValidationKeyword;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,24 +26,20 @@ public final class DescribedAnswers {
   private static final String JSON = "application/json";
   private static final Pattern SHAPE = Pattern.compile("^application/json[^,]*;(as=\\w+)");
   private static final Pattern WATCH = Pattern.compile("(?i)[?&]watch(?!=0|=false)");
-  private static final JsonMetaSchema DIALECT =
-      JsonMetaSchema.builder(OpenApi30.getInstance())
+  private static final Dialect DIALECT =
+      Dialect.builder(Dialects.getOpenApi30())
           .unknownKeywordFactory((name, context) -> new NonValidationKeyword(name))
           .formats(formats -> formats.remove("duration")) // Kubernetes means Go's durations.
           .build();
-  private static final JsonSchemaFactory VALIDATORS =
-      JsonSchemaFactory.getInstance(
-          SpecVersion.VersionFlag.V4,
-          factory -> factory.metaSchema(DIALECT).defaultMetaSchemaIri(DIALECT.getIri()));
-  private static final SchemaValidatorsConfig OPTIONS =
-      SchemaValidatorsConfig.builder()
-          .nullableKeywordEnabled(true)
-          .preloadJsonSchema(false)
-          .build();
+  private static final SchemaRegistryConfig OPTIONS =
+      SchemaRegistryConfig.builder().preloadSchema(false).build();
+  private static final SchemaRegistry VALIDATORS =
+      SchemaRegistry.withDefaultDialect(
+          DIALECT, registry -> registry.schemaRegistryConfig(OPTIONS));
 
   private final JsonNode components;
   private final Map<Pattern, JsonNode> paths = new LinkedHashMap<>();
-  private final Map<JsonNode, JsonSchema> validators = new ConcurrentHashMap<>();
+  private final Map<JsonNode, Schema> validators = new ConcurrentHashMap<>();
 
   /**
    * A request and its answer. Missing headers are null.
@@ -119,11 +113,10 @@ public final class DescribedAnswers {
     String type = describedType(exchange, content);
     require(content.has(type), exchange, "lacks the media type " + type);
     if (type.startsWith(JSON) || type.equals("application/yaml")) {
-      JsonSchema validator =
-          validators.computeIfAbsent(content.get(type).get("schema"), this::compile);
+      Schema validator = validators.computeIfAbsent(content.get(type).get("schema"), this::compile);
       for (String value :
           type.endsWith("watch") ? exchange.body().lines().toList() : List.of(exchange.body())) {
-        Set<?> faults =
+        List<?> faults =
             validator.validate(value, type.startsWith(JSON) ? InputFormat.JSON : InputFormat.YAML);
         require(faults.isEmpty(), exchange, "describes another answer: " + faults);
       }
@@ -146,10 +139,10 @@ public final class DescribedAnswers {
         : type;
   }
 
-  private JsonSchema compile(JsonNode schema) {
+  private Schema compile(JsonNode schema) {
     ObjectNode root = schema.deepCopy();
     root.set("components", components);
-    return VALIDATORS.getSchema(root, OPTIONS);
+    return VALIDATORS.getSchema(root);
   }
 
   private static void require(boolean holds, Exchange exchange, String fault) {

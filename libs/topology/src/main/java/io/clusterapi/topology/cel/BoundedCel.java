@@ -7,11 +7,14 @@ import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
 import dev.cel.extensions.CelExtensions;
+import dev.cel.extensions.CelStringExtensions;
 import dev.cel.parser.CelStandardMacro;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
 import io.clusterapi.topology.limit.Budget;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -22,6 +25,12 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class BoundedCel {
   public static final CelOptions OPTIONS =
       CelOptions.current().enableHeterogeneousNumericComparisons(true).build();
+
+  /**
+   * The library's {@code format} is left out, because {@link CelCost} does not bound its output.
+   */
+  private static final Set<CelStringExtensions.Function> STRING_FUNCTIONS =
+      EnumSet.complementOf(EnumSet.of(CelStringExtensions.Function.FORMAT));
 
   private static final int MAX_CACHED = 1_000;
   private static final int COMPILATION = 200_000;
@@ -59,12 +68,12 @@ public final class BoundedCel {
             .setOptions(OPTIONS)
             .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
             .addCompilerLibraries(
-                CelExtensions.strings(),
+                CelExtensions.strings(STRING_FUNCTIONS),
                 CelExtensions.lists(),
                 CelExtensions.sets(OPTIONS),
                 CelExtensions.optional())
             .addRuntimeLibraries(
-                CelExtensions.strings(),
+                CelExtensions.strings(STRING_FUNCTIONS),
                 CelExtensions.lists(),
                 CelExtensions.sets(OPTIONS),
                 CelExtensions.optional());

@@ -1,10 +1,10 @@
 package io.clusterapi.topology.cel;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.NullValue;
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.navigation.CelNavigableAst;
+import dev.cel.common.values.CelByteString;
+import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelEvaluationListener;
 import io.clusterapi.topology.limit.BoundedPattern;
 import io.clusterapi.topology.limit.Budget;
@@ -181,7 +181,7 @@ final class CelCost implements CelEvaluationListener {
 
   private static long bytesIn(List<Object> operands) {
     return operands.stream()
-        .mapToLong(operand -> operand instanceof ByteString bytes ? bytes.size() : 0)
+        .mapToLong(operand -> operand instanceof CelByteString bytes ? bytes.size() : 0)
         .sum();
   }
 

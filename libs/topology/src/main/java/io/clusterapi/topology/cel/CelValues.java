@@ -1,7 +1,7 @@
 package io.clusterapi.topology.cel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.NullValue;
+import dev.cel.common.values.NullValue;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -41,11 +41,9 @@ public final class BoundedPattern {
     requireSmall(expression.length(), 0);
     budget.spend(2L * Budget.STEP * expression.length());
     Deque<Long> groupStarts = new ArrayDeque<>();
-    CaseFolding folding = new CaseFolding(expression);
     long size = 0;
     long lastAtom = 0;
     for (Matcher token = TOKEN.matcher(expression); token.find(); ) {
-      folding.read(token.group(), token.start());
       if (token.group(1) != null) {
         long copies = Math.max(1, Long.parseLong(token.group(1)));
         size += lastAtom * (copies - 1);

@@ -25,8 +25,8 @@ final class CelExpressions {
         .addVar("oldSelf", self)
         .addFunctionDeclarations(CelFormat.DECLARATION)
         .addFunctionBindings(CelFormat.BINDING)
-        .addCompilerLibraries(CelExtensions.math(BoundedCel.OPTIONS))
-        .addRuntimeLibraries(CelExtensions.math(BoundedCel.OPTIONS));
+        .addCompilerLibraries(CelExtensions.math())
+        .addRuntimeLibraries(CelExtensions.math());
   }
 
   /** Checks the syntax and the types of an expression about a value of this schema. */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * CEL's {@code 'text'.format([values])}, which CEL for Java lacks. It knows {@code %s}, {@code %d},
+ * CEL's {@code 'text'.format([values])}, with a bounded precision. It knows {@code %s}, {@code %d},
  * {@code %f} with a precision, and {@code %%}.
  */
 final class CelFormat {

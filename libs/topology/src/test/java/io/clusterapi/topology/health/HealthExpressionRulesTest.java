@@ -41,8 +41,7 @@ class HealthExpressionRulesTest {
         "false && node.has_condition_since('Ready', 'False', '1d') | without days",
         "node.has_condition_since('Ready', 'False', 'KubeletNotReady') | must be a duration",
         "node.has_condition('Ready', 'False') && 1 / 0 == 1 | by zero",
-        "lists.range(999).all(a, lists.range(999).all(b, true)) | is too expensive to evaluate",
-        "'a'.matches(r'(?i)[\\x{80}-\\x{FFFF}]') | cannot ignore the case"
+        "lists.range(999).all(a, lists.range(999).all(b, true)) | is too expensive to evaluate"
       })
   void aMistakeIsNamed(String expression, String message) {
     assertThat(problems(expression)).singleElement().asString().contains(message);

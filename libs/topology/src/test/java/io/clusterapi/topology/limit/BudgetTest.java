@@ -73,6 +73,9 @@ class BudgetTest {
         "self.all(a, self.all(b, self.exists(c, 1 / 0 == 1)))",
         "self.all(a, lists.range(50000).distinct().size() > 0)",
         "[self.join()].all(s, s.replace('h', s).replace('h', s).replace('h', s) != '')",
+        "[bytes(self.join())].map(b, b + b + b + b + b + b + b + b).map(b, b + b + b + b + b + b + b + b)"
+            + ".map(b, b + b + b + b + b + b + b + b).map(b, b + b + b + b + b + b + b + b)"
+            + ".map(b, b + b + b + b + b + b + b + b).all(b, size(b) > 0)",
         "self[0].matches('((a{1000}){1000}){1000}')",
       })
   void aCostlyRuleEndsAtALimit(String rule) {

@@ -1,18 +1,16 @@
 package io.clusterapi.topology.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Without the check, the library would never return from compiling the rejected expressions. */
+/** The library ends when it ignores the case of any character. RE2/J before 1.9 did not. */
 @Timeout(value = 15, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CaseFoldingTest {
   @ParameterizedTest
@@ -28,10 +26,8 @@ class CaseFoldingTest {
         "(?i)\\Q)\u1c84\\E",
         "a(?i)b|\u1c80"
       })
-  void anExpressionThatTheLibraryCannotFoldIsRejected(String expression) {
-    assertThatThrownBy(() -> BoundedPattern.compile(expression, new Budget()))
-        .isInstanceOf(LimitExceeded.class)
-        .hasMessageContaining("U+1C80 to U+1C88");
+  void anExpressionThatIgnoresTheCaseOfRareCharactersCompiles(String expression) {
+    assertThat(BoundedPattern.compile(expression, new Budget()).matcher("").matches()).isFalse();
   }
 
   @ParameterizedTest
@@ -57,7 +53,7 @@ class CaseFoldingTest {
 
   /** The characters depend on the versions of the library and of the JDK. */
   @Test
-  void theLibraryCanFoldAllOtherCharacters() throws ReflectiveOperationException {
+  void theLibraryCanFoldAllCharacters() throws ReflectiveOperationException {
     Method fold =
         Class.forName("com.google.re2j.Unicode").getDeclaredMethod("simpleFold", int.class);
     fold.setAccessible(true);
@@ -71,6 +67,6 @@ class CaseFoldingTest {
         endless.add(character);
       }
     }
-    assertThat(endless).isEqualTo(IntStream.rangeClosed(0x1C80, 0x1C88).boxed().toList());
+    assertThat(endless).isEmpty();
   }
 }

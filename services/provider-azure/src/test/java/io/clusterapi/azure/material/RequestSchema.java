@@ -3,10 +3,10 @@ package io.clusterapi.azure.material;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
 import io.clusterapi.model.Mapper;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +31,15 @@ final class RequestSchema {
     this.library = library;
   }
 
-  static JsonSchema of(ClientLibrary library, JsonNode parameter) {
+  static Schema of(ClientLibrary library, JsonNode parameter) {
     RequestSchema translator = new RequestSchema(library);
     ObjectNode schema = translator.translate(parameter, List.of());
     schema.set("definitions", translator.definitions);
     // The models of Network refer to each other in circles.
-    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
-        .getSchema(schema, SchemaValidatorsConfig.builder().preloadJsonSchema(false).build());
+    SchemaRegistryConfig options = SchemaRegistryConfig.builder().preloadSchema(false).build();
+    return SchemaRegistry.withDefaultDialect(
+            SpecificationVersion.DRAFT_7, registry -> registry.schemaRegistryConfig(options))
+        .getSchema(schema);
   }
 
   private ObjectNode translate(JsonNode value, List<String> known) {

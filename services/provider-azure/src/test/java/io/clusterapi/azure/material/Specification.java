@@ -2,7 +2,7 @@ package io.clusterapi.azure.material;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import com.networknt.schema.JsonSchema;
+import com.networknt.schema.Schema;
 import io.clusterapi.azure.material.ClientLibrary.Operation;
 import io.clusterapi.simulator.cloud.Strictness;
 import java.net.URLDecoder;
@@ -31,7 +31,7 @@ final class Specification {
 
   private final Map<Pattern, Operation> operations = new LinkedHashMap<>();
   private final Map<List<?>, List<JsonNode>> parameters = new HashMap<>();
-  private final Map<List<?>, JsonSchema> schemas = new HashMap<>();
+  private final Map<List<?>, Schema> schemas = new HashMap<>();
 
   /**
    * @param operation method and path, with the parameters' names
@@ -141,9 +141,9 @@ final class Specification {
         .stream()
         .map(
             problem ->
-                problem.getType().equals("false")
+                problem.getKeyword().equals("false")
                     ? name + problem.getInstanceLocation() + " is read-only"
-                    : name + problem.getMessage())
+                    : name + problem)
         .toList();
   }
 }

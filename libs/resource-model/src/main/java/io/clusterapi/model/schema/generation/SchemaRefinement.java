@@ -147,12 +147,6 @@ final class SchemaRefinement {
     if (declared == Taint.class) {
       schema.getProperties().get("timeAdded").setFormat("date-time");
     }
-    if (declared == NodeSystemInfo.class) {
-      // Kubernetes 1.37 added it. The client's type keeps it as an additional property.
-      schema
-          .getProperties()
-          .put("runningInUserNamespace", new JSONSchemaPropsBuilder().withType("boolean").build());
-    }
     if (declared == LabelSelector.class) {
       schema.setXKubernetesMapType("atomic");
     }

@@ -80,13 +80,12 @@ class CelScopeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"matches(%s)", "find(%s) == ''", "findAll(%s) == []"})
+  @ValueSource(strings = {"matches(%s)", "find(%s) != ''", "findAll(%s).size() == 1"})
   @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void aPatternThatWouldCompileForeverIsRejected(String call) {
-    String expression = "object.metadata.name." + call.formatted("r'(?i)[\\x{80}-\\x{FFFF}]'");
+  void aPatternMayIgnoreTheCaseOfAWideRange(String call) throws Exception {
+    String expression = "'\\u00e9'." + call.formatted("r'(?i)[\\x{80}-\\x{FFFF}]'");
 
-    assertThatThrownBy(() -> scope(0).holds(expression))
-        .hasMessageContaining("cannot ignore the case");
+    assertThat(scope(0).holds(expression)).isTrue();
   }
 
   @Test
