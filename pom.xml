@@ -103,8 +103,8 @@
     <picocli.version>4.7.7</picocli.version>
     <ascii-table.version>1.13.0</ascii-table.version>
     <record-builder.version>53</record-builder.version>
-    <!-- Version 2.54 widens MixedMutabilityReturnType and UndefinedEquals, and rejects 55 existing methods. -->
-    <error-prone.version>2.53.0</error-prone.version>
+    <!-- Later versions widen UndefinedEquals and MixedMutabilityReturnType, and reject existing code in 55 places. -->
+    <error-prone.version>2.50.0</error-prone.version>
     <jdeb.version>1.15</jdeb.version>
     <helm-java.version>0.0.21</helm-java.version>
     <semver4j.version>6.0.0</semver4j.version>
