@@ -29,7 +29,7 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, seccompProfile: {type: RuntimeDefault}}
       containers:
       - name: kafka
-        image: apache/kafka:4.1.2
+        image: apache/kafka:4.4.0
         env:
         - {name: POD_IP, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: status.podIP}}}
         - {name: KAFKA_HEAP_OPTS, value: -Xms384m -Xmx384m}

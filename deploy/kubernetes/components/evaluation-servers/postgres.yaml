@@ -29,7 +29,7 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 999, runAsGroup: 999, fsGroup: 999, seccompProfile: {type: RuntimeDefault}}
       containers:
       - name: postgres
-        image: postgres:18.6
+        image: postgres:18.7
         args:
         - -clisten_addresses=$(POD_IP)
         - -cmax_connections=200

@@ -154,7 +154,8 @@ public final class BrokerProcess implements CreateTopicPolicy {
           .setScramArguments(scramUsers(properties))
           // A run that was killed while formatting leaves some of the files; they are written anew.
           .setIgnoreFormatted(true)
-          .setReleaseVersion(MetadataVersion.latestProduction())
+          // After a rollback to 0.7, Kafka 4.1 must be able to open the files.
+          .setReleaseVersion(MetadataVersion.IBP_4_1_IV1)
           .setPrintStream(print)
           .run();
       // Kafka does not flush bootstrap.checkpoint, and cannot start with an empty one.

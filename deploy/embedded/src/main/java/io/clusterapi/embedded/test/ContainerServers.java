@@ -29,9 +29,9 @@ public final class ContainerServers implements LauncherSessionListener {
   private static final class Containers {
     static void start() {
       KafkaContainer kafka =
-          new KafkaContainer(chooseImage("CAPI_TEST_KAFKA_IMAGE", "apache/kafka:4.1.2"));
+          new KafkaContainer(chooseImage("CAPI_TEST_KAFKA_IMAGE", "apache/kafka:4.4.0"));
       PostgreSQLContainer postgres =
-          new PostgreSQLContainer(chooseImage("CAPI_TEST_POSTGRES_IMAGE", "postgres:18.6"))
+          new PostgreSQLContainer(chooseImage("CAPI_TEST_POSTGRES_IMAGE", "postgres:18.7"))
               // The default counts on a first start without TCP, which only the official image has.
               .waitingFor(Wait.forLogMessage(".*listening on IPv4 address.*\\s", 1))
               .withDatabaseName(SharedServers.DATABASE)

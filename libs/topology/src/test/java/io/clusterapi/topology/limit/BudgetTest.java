@@ -86,6 +86,11 @@ class BudgetTest {
   }
 
   @Test
+  void aRuleMayQuoteAndReverseAString() {
+    assertThat(validate("strings.quote(self[0].reverse()) == '\"0-tsoh\"'", 1)).isEmpty();
+  }
+
+  @Test
   void theUsualRuleForUniquenessPassesOn200Items() {
     assertThat(validate("self.all(a, self.exists_one(b, a == b))", 200)).isEmpty();
   }
