@@ -69,6 +69,10 @@ class KafkaTokensTest {
                                     "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;",
                                     oauth + "server.callback.handler.class",
                                     "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
+                                    oauth + "oauthbearer.expected.audience",
+                                    "kafka",
+                                    oauth + "oauthbearer.expected.issuer",
+                                    address("/"),
                                     oauth + "oauthbearer.jwks.endpoint.url",
                                     address("/keys")),
                                 Map.of()))));
@@ -155,8 +159,8 @@ class KafkaTokensTest {
         part("{\"alg\":\"RS256\",\"kid\":\"k\"}")
             + "."
             + part(
-                "{\"sub\":\"capi\",\"scope\":\"kafka\",\"iat\":%d,\"exp\":%d}"
-                    .formatted(now, now + 600));
+                "{\"iss\":\"%s\",\"aud\":\"kafka\",\"sub\":\"capi\",\"scope\":\"kafka\",\"iat\":%d,\"exp\":%d}"
+                    .formatted(address("/"), now, now + 600));
     Signature signature = Signature.getInstance("SHA256withRSA");
     signature.initSign(keys.getPrivate());
     signature.update(signed.getBytes(StandardCharsets.UTF_8));
