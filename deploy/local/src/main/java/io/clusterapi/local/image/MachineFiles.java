@@ -10,8 +10,10 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -62,7 +64,7 @@ final class MachineFiles {
     return addLibraries(programs, library -> true);
   }
 
-  /** Adds the chosen libraries that the programs need, each at its path on this machine. */
+  /** Adds the chosen libraries that the programs need. */
   MachineFiles addLibraries(List<Path> programs, Predicate<Path> chosen)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("ldd"));
@@ -72,13 +74,38 @@ final class MachineFiles {
     if (ldd.waitFor() != 0) {
       throw new Failure("ldd cannot list the libraries of a program:\n" + listed.strip(), "");
     }
+    files.putAll(placeLibraries(listed, chosen));
+    return this;
+  }
+
+  /**
+   * The source of each path of the image, for the output of ldd. An image has no ld.so.cache, so
+   * its loader finds a library only in the default directory, which has the C library. The loader
+   * itself keeps its path.
+   */
+  static Map<String, Path> placeLibraries(String listed, Predicate<Path> chosen) {
+    Map<Path, Boolean> isSearchedFor = new LinkedHashMap<>();
     LIBRARY
         .matcher(listed)
         .results()
-        .map(found -> Path.of(found.group(1)).normalize())
-        .filter(chosen)
-        .forEach(library -> addFile(library, library.toString()));
-    return this;
+        .forEach(
+            found ->
+                isSearchedFor.put(
+                    Path.of(found.group(1)).normalize(), found.group().startsWith("=>")));
+    Optional<Path> libc =
+        isSearchedFor.keySet().stream().filter(file -> file.endsWith("libc.so.6")).findFirst();
+    Map<String, Path> placed = new TreeMap<>();
+    isSearchedFor.forEach(
+        (library, searched) -> {
+          if (chosen.test(library)) {
+            Path target =
+                searched && libc.isPresent()
+                    ? libc.get().resolveSibling(library.getFileName())
+                    : library;
+            placed.put(target.toString(), library);
+          }
+        });
+    return placed;
   }
 
   /** Adds the named files that exist in the folder of a library that has been added. */
@@ -88,7 +115,7 @@ final class MachineFiles {
         Stream.of(names)
             .map(file::resolveSibling)
             .filter(Files::exists)
-            .forEach(other -> addFile(other, other.toString()));
+            .forEach(other -> files.putIfAbsent(other.toString(), other));
       }
     }
     return this;
