@@ -58,7 +58,7 @@ public final class ServerImages {
             "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
             "-Dorg.slf4j.simpleLogger.log.org.apache.kafka.common.config=error",
             // Testcontainers waits for a line of this class.
-            "-Dorg.slf4j.simpleLogger.log.kafka.server.BrokerLifecycleManager=info",
+            "-Dorg.slf4j.simpleLogger.log.org.apache.kafka.server.BrokerLifecycleManager=info",
             "-cp",
             classPath,
             KafkaProgram.MAIN));
