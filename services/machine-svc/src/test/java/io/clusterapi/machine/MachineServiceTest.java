@@ -5,6 +5,7 @@ import static io.clusterapi.embedded.test.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.embedded.test.Background;
 import io.clusterapi.embedded.test.EmbeddedStack;
 import io.clusterapi.events.BootstrapObserved;
 import io.clusterapi.events.ClusterDesired;
@@ -33,9 +34,11 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,14 +160,16 @@ class MachineServiceTest extends HttpApiContract {
          "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachineTemplate","name":"workers"}}}}}
       """;
 
+    // The threads of a parallel stream lack the class loader that has Quarkus' configuration.
+    Map<String, CompletableFuture<Integer>> answers = new TreeMap<>();
+    for (String name : List.of("a", "b", "c", "d")) {
+      answers.put(
+          name,
+          Background.supply(
+              () -> withBody("application/json", set.formatted(name)).post(sets).statusCode()));
+    }
     List<String> created =
-        Stream.of("a", "b", "c", "d")
-            .parallel()
-            .filter(
-                name ->
-                    withBody("application/json", set.formatted(name)).post(sets).statusCode()
-                        == 201)
-            .toList();
+        answers.keySet().stream().filter(name -> answers.get(name).join() == 201).toList();
 
     assertThat(created).hasSize(2);
     String scale = sets + "/" + created.get(0) + "/scale";
