@@ -13,6 +13,9 @@ jobs:
   quick:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
+    strategy:
+      matrix:
+        java: [17, 25]
     steps:
     - uses: actions/checkout@v5
       with:
@@ -20,7 +23,7 @@ jobs:
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: 25
+        java-version: ${{ matrix.java }}
         cache: maven
     - run: mvn -B -ntp verify
 

@@ -36,7 +36,7 @@ class StartScriptTest {
     assertThat(outcome.exitCode()).isEqualTo(1);
     assertThat(outcome.output())
         .isEqualTo(
-            "error: JAVA_HOME is /no/such/jdk, but there is no bin/java in it. Set it to a JDK 25 or newer.\n");
+            "error: JAVA_HOME is /no/such/jdk, but there is no bin/java in it. Set it to a JDK 17 or newer.\n");
   }
 
   @Test
@@ -47,7 +47,7 @@ class StartScriptTest {
     assertThat(old.toFile().setExecutable(true)).isTrue();
     Outcome outcome = run(Map.of("JAVA_HOME", project.resolve("jdk11").toString()), "status");
     assertThat(outcome.exitCode()).isEqualTo(1);
-    assertThat(outcome.output()).contains("is Java 11; a JDK 25 or newer is needed");
+    assertThat(outcome.output()).contains("is Java 11; a JDK 17 or newer is needed");
   }
 
   @Test
@@ -85,13 +85,13 @@ class StartScriptTest {
       delimiter = '|',
       textBlock =
           """
-          quickstart                        |       | ,!services/bridge-svc,!services/provider-azure
-          quickstart --name small           |       | ,!services/bridge-svc,!services/provider-azure
-          quickstart --infrastructure=azure |       | ,!services/bridge-svc,!services/provider-aws
-          up --infrastructure all           |       | ,!services/bridge-svc
-          up                                | azure | ,!services/bridge-svc
-          build                             |       | ''
-          """)
+      quickstart                        |       | ,!services/bridge-svc,!services/provider-azure
+      quickstart --name small           |       | ,!services/bridge-svc,!services/provider-azure
+      quickstart --infrastructure=azure |       | ,!services/bridge-svc,!services/provider-aws
+      up --infrastructure all           |       | ,!services/bridge-svc
+      up                                | azure | ,!services/bridge-svc
+      build                             |       | ''
+      """)
   void aCommandBuildsOnlyTheServicesThatItRuns(String command, String configured, String leftOut)
       throws Exception {
     if (configured != null) {
@@ -130,28 +130,6 @@ class StartScriptTest {
             run(Map.of("HOME", home, "PATH", path, "JAVA_HOME", home + "/.jdks/17"), "down")
                 .output())
         .isEqualTo("version \"17\"\n");
-  }
-
-  @Test
-  void theBuildUsesJava25AndRejectsAnOlderJavaHome() throws Exception {
-    for (String version : List.of("17", "25")) {
-      String jdk = ".jdks/" + version;
-      write(jdk + "/release", "JAVA_VERSION=\"" + version + ".0.1\"\n");
-      writeProgram(write(jdk + "/bin/javac", ""), "exit 1");
-      writeProgram(
-          write(jdk + "/bin/java", ""),
-          "echo 'version \"%s\"'; echo 'java.home = %s'".formatted(version, jdk));
-    }
-    writeProgram(write("bin/mvn", ""), "echo \"[ERROR] in $JAVA_HOME.\"; exit 1");
-    String home = project.toString();
-    String path = home + "/.jdks/17/bin:" + home + "/bin:/usr/bin:/bin";
-
-    assertThat(run(Map.of("HOME", home, "PATH", path, "JAVA_HOME", ""), "build").output())
-        .contains("[ERROR] in .jdks/25.");
-    assertThat(
-            run(Map.of("HOME", home, "PATH", path, "JAVA_HOME", home + "/.jdks/17"), "build")
-                .output())
-        .contains("is Java 17; the build needs a JDK 25 or newer");
   }
 
   /** Adds four services, and returns an environment whose Maven fails with its arguments. */
