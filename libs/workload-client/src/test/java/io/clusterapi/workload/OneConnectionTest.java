@@ -45,6 +45,7 @@ class OneConnectionTest {
   private final AtomicInteger connections = new AtomicInteger();
   private final Queue<HttpVersion> versions = new ConcurrentLinkedQueue<>();
   private final Map<String, HttpServerResponse> watches = new ConcurrentHashMap<>();
+  private final Queue<Throwable> resets = new ConcurrentLinkedQueue<>();
   private final KnownNodes known = new KnownNodes();
 
   @AfterEach
@@ -142,6 +143,22 @@ class OneConnectionTest {
     }
   }
 
+  /** The client would log each reset of HTTP/2, and a reset of HTTP/1.1 closes the connection. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void probesOfAMissingConfigMapResetNoStream(boolean http2) throws Exception {
+    HttpServer server = serve(http2);
+    try (WorkloadClients clients = WorkloadClients.create(PATIENT);
+        WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server))) {
+      for (int i = 0; i < 3; i++) {
+        assertThat(connection.probeConfigMap("missing").toCompletableFuture().join()).isEmpty();
+      }
+
+      assertThat(resets).isEmpty();
+      assertThat(connections).hasValue(1);
+    }
+  }
+
   /** Each timer of a link costs a wake-up for each of thousands of clusters. */
   @Test
   void aClientHasNoTimerOfItsOwn() {
@@ -206,6 +223,8 @@ class OneConnectionTest {
     HttpServerResponse response = request.response().putHeader("Content-Type", "application/json");
     if (plural.isEmpty()) {
       response.end("{}");
+    } else if (plural.equals("missing")) {
+      answerNotFound(request);
     } else if ("true".equals(request.getParam("watch"))) {
       response.setChunked(true).writeHead();
       watches.put(plural, response);
@@ -216,6 +235,16 @@ class OneConnectionTest {
           """
               .formatted(plural.equals("pods") ? "PodList" : "NodeList"));
     }
+  }
+
+  private void answerNotFound(HttpServerRequest request) {
+    HttpServerResponse response =
+        request.response().setStatusCode(404).setChunked(true).exceptionHandler(resets::add);
+    // The client has seen the status when it answers the ping. On HTTP/1.1, there is no ping.
+    response
+        .write("{")
+        .compose(written -> request.connection().ping(Buffer.buffer(new byte[8])))
+        .onComplete(answered -> response.end("}"));
   }
 
   private static String kubeconfig(HttpServer server) {

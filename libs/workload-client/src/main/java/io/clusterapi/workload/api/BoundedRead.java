@@ -23,12 +23,13 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
   }
 
   /**
-   * Sends the request. A read that fails ends its stream.
+   * Sends the request. A read that fails ends its stream. The body of an error response is read to
+   * its end, because a reset would close an HTTP/1.1 connection, and is logged on HTTP/2.
    *
    * @param action for messages
    */
   CompletableFuture<Void> send(String action, Timers timers, Future<HttpClientRequest> opened) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
+    CompletableFuture<Integer> done = new CompletableFuture<>();
     Runnable cancelDeadline =
         timers.after(timeout, () -> done.completeExceptionally(new TimeoutException()));
     opened
@@ -44,25 +45,28 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
               request.end();
             });
     return done.whenComplete(
-        (read, failure) -> {
-          cancelDeadline.run();
-          if (failure != null) {
-            opened.onSuccess(HttpClientRequest::reset);
-          }
-        });
+            (read, failure) -> {
+              cancelDeadline.run();
+              if (failure != null) {
+                opened.onSuccess(HttpClientRequest::reset);
+              }
+            })
+        .thenAccept(
+            code -> {
+              if (code != 200) {
+                throw new WorkloadException(
+                    WorkloadException.problemOf(code),
+                    action + ": the API server answered " + code);
+              }
+            });
   }
 
-  private void receive(String action, HttpClientResponse response, CompletableFuture<Void> done) {
+  private void receive(
+      String action, HttpClientResponse response, CompletableFuture<Integer> done) {
     response.exceptionHandler(done::completeExceptionally);
     int code = response.statusCode();
-    if (code != 200) {
-      done.completeExceptionally(
-          new WorkloadException(
-              WorkloadException.problemOf(code), action + ": the API server answered " + code));
-      return;
-    }
     AtomicLong bytes = new AtomicLong();
-    response.endHandler(done::complete);
+    response.endHandler(ended -> done.complete(code));
     response.handler(
         piece -> {
           try {
@@ -71,7 +75,7 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
                   WorkloadException.Problem.OTHER,
                   "%s: the answer exceeds %d MiB".formatted(action, maxBytes >> 20));
             }
-            if (!done.isDone()) {
+            if (code == 200 && !done.isDone()) {
               sink.accept(piece);
             }
           } catch (RuntimeException refused) {
