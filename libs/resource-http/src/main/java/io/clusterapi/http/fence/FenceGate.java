@@ -4,6 +4,7 @@ import io.clusterapi.http.InternalCall;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.fence.FenceCheck.Answer;
 import io.clusterapi.http.fence.FenceCheck.Question;
+import io.clusterapi.loop.fairness.SharedAnswer;
 import io.clusterapi.loop.operation.OperationGate;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.Mapper;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
 
@@ -38,6 +40,7 @@ public final class FenceGate implements OperationGate {
   private final Function<Question, Uni<Answer>> ask;
   private final InstantSource clock;
   private final Map<ClusterKey, Permit> permits = new HashMap<>();
+  private final Map<ClusterKey, Uni<Verdict>> underWay = new ConcurrentHashMap<>();
   private Instant prunedAt;
   private Instant firstFailure;
   private Instant lastFailure;
@@ -84,6 +87,20 @@ public final class FenceGate implements OperationGate {
     if (cluster.isShared() || isPermitted(cluster)) {
       return Uni.createFrom().item(Verdict.PERMITTED);
     }
+    if (fresh) {
+      return requestVerdict(cluster, true);
+    }
+    // A new cluster begins many operations at once, and its permits are short.
+    return underWay.computeIfAbsent(
+        cluster,
+        key -> SharedAnswer.of(requestVerdict(key, false).eventually(() -> forgetQuestion(key))));
+  }
+
+  private void forgetQuestion(ClusterKey cluster) {
+    underWay.remove(cluster);
+  }
+
+  private Uni<Verdict> requestVerdict(ClusterKey cluster, boolean fresh) {
     return Uni.createFrom()
         .deferred(() -> ask.apply(new Question(cluster.namespace(), cluster.cluster(), fresh)))
         .map(answer -> remember(cluster, answer))

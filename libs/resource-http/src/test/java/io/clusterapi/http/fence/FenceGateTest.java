@@ -8,6 +8,9 @@ import io.clusterapi.loop.plan.ClusterKey;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class FenceGateTest {
@@ -47,6 +50,37 @@ class FenceGateTest {
     assertThat(check("other", 60)).isEqualTo(Verdict.WAIT);
     assertThat(check("other", 359)).isEqualTo(Verdict.WAIT);
     assertThat(check("other", 360)).isEqualTo(Verdict.PERMITTED);
+  }
+
+  @Test
+  void operationsOfAClusterShareAnOpenQuestionUnlessTheyNeedAFreshAnswer() {
+    List<CompletableFuture<Answer>> asked = new ArrayList<>();
+    FenceGate slow =
+        new FenceGate(
+            question -> {
+              CompletableFuture<Answer> reply = new CompletableFuture<>();
+              asked.add(reply);
+              return Uni.createFrom().completionStage(reply);
+            },
+            () -> Instant.EPOCH);
+    CompletableFuture<Verdict> first = begin(slow, "a", false);
+    CompletableFuture<Verdict> joined = begin(slow, "a", false);
+    CompletableFuture<Verdict> fresh = begin(slow, "a", true);
+    CompletableFuture<Verdict> other = begin(slow, "b", false);
+    assertThat(asked).hasSize(3);
+
+    asked.get(0).complete(Answer.WAIT);
+    assertThat(first).isCompletedWithValue(Verdict.WAIT);
+    assertThat(joined).isCompletedWithValue(Verdict.WAIT);
+    assertThat(fresh).isNotDone();
+    assertThat(other).isNotDone();
+
+    assertThat(begin(slow, "a", false)).as("after the answer").isNotDone();
+    assertThat(asked).hasSize(4);
+  }
+
+  private static CompletableFuture<Verdict> begin(FenceGate of, String cluster, boolean fresh) {
+    return of.check(new ClusterKey("default", cluster), fresh).subscribeAsCompletionStage();
   }
 
   private Verdict check(String cluster, int at) {
