@@ -28,23 +28,8 @@ stringData:
   AZURE_CLIENT_ID: "${AZURE_CLIENT_ID}"
   AZURE_CLIENT_SECRET: "${AZURE_CLIENT_SECRET}"
 ---
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-kind: AzureASOManagedCluster
-metadata:
-  name: "${CLUSTER_NAME}"
-  namespace: "${NAMESPACE:=default}"
-spec:
-  resources:
-  - apiVersion: resources.azure.com/v1api20200601
-    kind: ResourceGroup
-    metadata:
-      name: "${CLUSTER_NAME}"
-      annotations:
-        serviceoperator.azure.com/credential-from: "${CLUSTER_NAME}-azure"
-    spec:
-      azureName: "${AZURE_RESOURCE_GROUP:=${CLUSTER_NAME}}"
-      location: "${AZURE_LOCATION}"
----
+# Keep this before the AzureASOManagedCluster, so that it gets a corrected location
+# before the resource group exists and the creation of the AKS cluster begins.
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureASOManagedControlPlane
 metadata:
@@ -66,6 +51,23 @@ spec:
       identity: {type: SystemAssigned}
       networkProfile: {networkPlugin: azure, networkPluginMode: overlay}
       autoUpgradeProfile: {upgradeChannel: none, nodeOSUpgradeChannel: None}
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureASOManagedCluster
+metadata:
+  name: "${CLUSTER_NAME}"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  resources:
+  - apiVersion: resources.azure.com/v1api20200601
+    kind: ResourceGroup
+    metadata:
+      name: "${CLUSTER_NAME}"
+      annotations:
+        serviceoperator.azure.com/credential-from: "${CLUSTER_NAME}-azure"
+    spec:
+      azureName: "${AZURE_RESOURCE_GROUP:=${CLUSTER_NAME}}"
+      location: "${AZURE_LOCATION}"
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachinePool
