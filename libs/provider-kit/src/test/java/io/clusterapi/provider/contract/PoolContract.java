@@ -29,6 +29,34 @@ public abstract class PoolContract<F extends PoolFixture> extends PoolCases<F> {
 
   @Tag("ci")
   @Test
+  void anInstanceThatIsRequestedTogetherWithNewBootstrapDataStartsWithIt() {
+    ProviderRun run = cluster();
+    PoolRun pool = next(run);
+    pool.start(1);
+    pool.untilRunning(1);
+
+    for (int capacity = 2; capacity <= 4; capacity++) {
+      List<String> earlier = pool.ids();
+      pool.bootstrap("data-" + capacity, "revision-" + capacity);
+      pool.scale(capacity);
+      pool.untilApplied();
+      if (fixture.cloudReplaces()) {
+        run.until(
+            "the cloud has replaced the outdated instances",
+            () -> pool.outdated().isEmpty() && !earlier.containsAll(pool.ids()));
+      }
+
+      assertThat(pool.instances())
+          .filteredOn(instance -> !earlier.contains(instance.getProviderId()))
+          .isNotEmpty()
+          .allMatch(instance -> !instance.getOutdated(), "has the new bootstrap data");
+    }
+    pool.delete();
+    run.delete();
+  }
+
+  @Tag("ci")
+  @Test
   void aDeletionDestroysTheInstancesThatItsPreviewShows() {
     ProviderRun run = cluster();
     PoolRun pool = next(run);

@@ -70,17 +70,8 @@ public final class PoolParts {
     Optional<PartSpec> chosen = chooseImage(known);
     List<PartSpec> parts = new ArrayList<>(chosen.stream().toList());
     subnetSearch().ifPresent(parts::add);
-    // Only a new group waits for the search. An existing group keeps its subnets, and scales.
-    boolean exists = known.part(PartKinds.KEY_SCALING_GROUP).filter(PartState::exists).isPresent();
-    parts.add(
-        PartSpec.of(PartKinds.KEY_SCALING_GROUP, PartKinds.SCALING_GROUP, group(known))
-            .dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE)
-            .after(
-                subnetSearch().filter(search -> !exists).stream()
-                    .map(PartSpec::key)
-                    .toArray(String[]::new))
-            .watched());
     if (ignition.obstacle().isPresent() || chosen.isEmpty()) {
+      parts.add(groupPart(group(known), known));
       return DesiredParts.soFar(parts);
     }
     PartSpec image = chosen.get();
@@ -98,9 +89,22 @@ public final class PoolParts {
             .after(image.key())
             .after(object.stream().map(PartSpec::key).toArray(String[]::new))
             .watched();
+    parts.add(groupPart(LaunchOrder.chooseGroup(group(known), template, known), known));
     parts.add(template);
     parts.addAll(PoolIgnition.earlierObjects(template, wanted.revision(), known));
     return DesiredParts.all(parts);
+  }
+
+  private PartSpec groupPart(PoolParams.ScalingGroup group, Parts known) {
+    // Only a new group waits for the search. An existing group keeps its subnets, and scales.
+    boolean exists = known.part(PartKinds.KEY_SCALING_GROUP).filter(PartState::exists).isPresent();
+    return PartSpec.of(PartKinds.KEY_SCALING_GROUP, PartKinds.SCALING_GROUP, group)
+        .dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE)
+        .after(
+            subnetSearch().filter(search -> !exists).stream()
+                .map(PartSpec::key)
+                .toArray(String[]::new))
+        .watched();
   }
 
   /** Why the pool cannot be as it is declared; empty if it can. */
