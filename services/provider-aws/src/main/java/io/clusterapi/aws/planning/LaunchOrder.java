@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class LaunchOrder {
   private LaunchOrder() {}
 
-  /** Keeps the group as it is if its update would start an instance before the template's ends. */
+  /** While the template is being updated, postpones any change that would start an instance. */
   static PoolParams.ScalingGroup chooseGroup(
       PoolParams.ScalingGroup wanted, PartSpec template, Parts known) {
     if (!isBeingUpdated(template, known)) {
@@ -28,14 +28,14 @@ final class LaunchOrder {
         .orElse(wanted);
   }
 
-  /** A template that cannot be updated does not keep the group from scaling. */
+  /** An update with an unknown outcome is still in progress. One that AWS has refused is not. */
   private static boolean isBeingUpdated(PartSpec template, Parts known) {
-    boolean failing =
+    boolean refused =
         Stream.concat(Stream.of(template.key()), template.after().stream())
             .map(known::part)
             .flatMap(Optional::stream)
-            .anyMatch(part -> part.failures() > 0 || part.reason() != null);
-    return !failing
+            .anyMatch(part -> part.failures() > 0);
+    return !refused
         && known
             .ready(template.key())
             .filter(part -> part.attribute(PartState.AS_FOUND).isEmpty())

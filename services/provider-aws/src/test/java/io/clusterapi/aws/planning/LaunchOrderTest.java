@@ -15,17 +15,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LaunchOrderTest {
   @ParameterizedTest
   @CsvSource({
-    // The template's data, operation and failures; the request's capacity and released instance.
-    "old,       , 0, 3,    , true",
-    "new, update, 0, 3,    , true",
-    "old,       , 0, 2, i-1, true",
-    "old,       , 0, 1, i-1, false",
-    "old,       , 0, 2,    , false",
-    "new,       , 0, 3,    , false",
-    "old,       , 1, 3,    , false"
+    // The template's data, operation, refusals and problem; the capacity and a released instance.
+    "old,       , 0,               , 3,    , true",
+    "new, update, 0,               , 3,    , true",
+    "new, update, 0, OutcomeUnknown, 3,    , true",
+    "old,       , 0,               , 2, i-1, true",
+    "old,       , 0,               , 1, i-1, false",
+    "old,       , 0,               , 2,    , false",
+    "new,       , 0,               , 3,    , false",
+    "old,       , 1, Refused       , 3,    , false"
   })
   void theGroupWaitsOnlyIfItWouldStartAnInstanceDuringAnUpdateOfItsTemplate(
-      String data, String operation, int failures, int capacity, String released, boolean waits) {
+      String data,
+      String operation,
+      int failures,
+      String reason,
+      int capacity,
+      String released,
+      boolean waits) {
     PoolParams.ScalingGroup applied = group(2, List.of());
     PoolParams.ScalingGroup wanted =
         group(capacity, released == null ? List.of() : List.of(released));
@@ -33,8 +40,8 @@ class LaunchOrderTest {
     Parts known =
         new Parts(
             Map.of(
-                PartKinds.KEY_LAUNCH_TEMPLATE, ready(template(data), operation, failures),
-                PartKinds.KEY_SCALING_GROUP, ready(group, null, 0)));
+                PartKinds.KEY_LAUNCH_TEMPLATE, ready(template(data), operation, failures, reason),
+                PartKinds.KEY_SCALING_GROUP, ready(group, null, 0, null)));
 
     assertThat(LaunchOrder.chooseGroup(wanted, template("new"), known))
         .isEqualTo(waits ? applied : wanted);
@@ -52,7 +59,7 @@ class LaunchOrderTest {
         new PoolParams.LaunchTemplate("pool", "1", null, data, Map.of(), Map.of(), null, null));
   }
 
-  private static PartState ready(PartSpec spec, String operation, int failures) {
+  private static PartState ready(PartSpec spec, String operation, int failures, String reason) {
     return new PartState(
         spec.key(),
         spec.kind(),
@@ -70,7 +77,7 @@ class LaunchOrderTest {
         0,
         0,
         failures,
-        null,
+        reason,
         null,
         null,
         List.of());
