@@ -12,7 +12,7 @@ import io.clusterapi.aws.cloud.client.ProxiedHttpClient;
 import io.clusterapi.aws.cloud.eks.EksDrivers;
 import io.clusterapi.aws.cloud.eks.OwnRoleDriver;
 import io.clusterapi.aws.cloud.instance.AwsImageSource;
-import io.clusterapi.aws.planning.AwsCheck;
+import io.clusterapi.aws.planning.check.AwsCheck;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.outbound.OutboundSettings;
 import io.clusterapi.loop.persistence.ResourceStore;

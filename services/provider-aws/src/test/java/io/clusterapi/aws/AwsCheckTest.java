@@ -3,7 +3,7 @@ package io.clusterapi.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.aws.cloud.AwsReader;
-import io.clusterapi.aws.planning.AwsCheck;
+import io.clusterapi.aws.planning.check.AwsCheck;
 import io.clusterapi.model.check.Finding;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;

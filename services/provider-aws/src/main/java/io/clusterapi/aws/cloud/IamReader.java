@@ -1,7 +1,7 @@
 package io.clusterapi.aws.cloud;
 
 import io.clusterapi.aws.cloud.client.AwsCalls;
-import io.clusterapi.aws.planning.AddonRights;
+import io.clusterapi.aws.planning.check.AddonRights;
 import io.clusterapi.aws.planning.iam.NodeRoleCheck;
 import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.part.Account;

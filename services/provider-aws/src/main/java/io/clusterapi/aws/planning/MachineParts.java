@@ -328,14 +328,14 @@ public final class MachineParts {
         : spec.additionalSecurityGroups.stream();
   }
 
-  static boolean filtered(AWSResourceReference reference) {
+  public static boolean filtered(AWSResourceReference reference) {
     return reference != null
         && !given(reference.id)
         && reference.filters != null
         && !reference.filters.isEmpty();
   }
 
-  static List<Params.Filter> filters(AWSResourceReference reference) {
+  public static List<Params.Filter> filters(AWSResourceReference reference) {
     return reference.filters.stream()
         .map(filter -> new Params.Filter(filter.name, filter.values))
         .toList();

@@ -1,4 +1,4 @@
-package io.clusterapi.aws.planning;
+package io.clusterapi.aws.planning.check;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.clusterapi.aws.planning;
+package io.clusterapi.aws.planning.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,7 @@
-package io.clusterapi.aws.planning;
+package io.clusterapi.aws.planning.check;
 
+import io.clusterapi.aws.planning.Params;
+import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.model.check.MachineGroup;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.provider.check.planning.Complaints;

@@ -1,6 +1,17 @@
-package io.clusterapi.aws.planning;
+package io.clusterapi.aws.planning.check;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.aws.planning.Balancer;
+import io.clusterapi.aws.planning.EksKinds;
+import io.clusterapi.aws.planning.EksNetwork;
+import io.clusterapi.aws.planning.EksParams;
+import io.clusterapi.aws.planning.ExistingNetwork;
+import io.clusterapi.aws.planning.Ipv6;
+import io.clusterapi.aws.planning.MachineParts;
+import io.clusterapi.aws.planning.NodeGroupParams;
+import io.clusterapi.aws.planning.Params;
+import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.aws.planning.PoolParams;
 import io.clusterapi.aws.planning.iam.NodeRoleCheck;
 import io.clusterapi.aws.planning.offering.InstanceTypeCheck;
 import io.clusterapi.loop.plan.ClusterSnapshot;

@@ -1,5 +1,9 @@
-package io.clusterapi.aws.planning;
+package io.clusterapi.aws.planning.check;
 
+import io.clusterapi.aws.planning.NodeGroupParams;
+import io.clusterapi.aws.planning.Params;
+import io.clusterapi.aws.planning.PartKinds;
+import io.clusterapi.aws.planning.PoolParams;
 import io.clusterapi.aws.planning.offering.InstanceTypeCheck;
 import io.clusterapi.model.check.FieldRef;
 import io.clusterapi.model.check.Finding;

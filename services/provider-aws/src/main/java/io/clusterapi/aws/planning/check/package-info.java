@@ -1,0 +1,2 @@
+/** Judges whether an account has the permissions and quotas that a cluster needs. */
+package io.clusterapi.aws.planning.check;
