@@ -60,6 +60,7 @@ public final class ImageReports {
                         .formatted(use.query().label(), use.listing().orElseThrow().failure()))
             .findFirst();
     Optional<String> loss = uses.stream().flatMap(use -> use.findLoss().stream()).findFirst();
+    Optional<String> message = failure.or(() -> loss);
     ImageUse first = uses.get(0);
     return new Lookup(
         key,
@@ -68,8 +69,10 @@ public final class ImageReports {
         failure.isPresent()
             ? Presence.Unknown
             : loss.isPresent() ? Presence.Missing : Presence.Exists,
-        failure.or(() -> loss).orElse(null),
-        uses.stream().map(ImageUse::user).distinct().sorted().limit(MOST_USERS).toList());
+        message.orElse(null),
+        message.isEmpty()
+            ? List.of()
+            : uses.stream().map(ImageUse::user).distinct().sorted().limit(MOST_USERS).toList());
   }
 
   private static List<Image> listImages(

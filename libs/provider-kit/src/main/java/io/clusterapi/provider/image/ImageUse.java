@@ -89,6 +89,17 @@ public record ImageUse(
         .isPresent();
   }
 
+  /**
+   * Whether a report has nothing to say until an instance boots: no problem, and no pin needs it.
+   */
+  public boolean canWaitForBoot() {
+    return identified
+        && booted.isEmpty()
+        && pin.isEmpty()
+        && answer().filter(found -> found.failure() == null).isPresent()
+        && findLoss().isEmpty();
+  }
+
   public ImageChoice choose() {
     if (pin.isEmpty() || !query.pinnable()) {
       return ImageChoice.FREE;

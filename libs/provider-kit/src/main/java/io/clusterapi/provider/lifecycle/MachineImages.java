@@ -122,6 +122,7 @@ final class MachineImages<M extends HasMetadata, C extends HasMetadata> {
                               .orElse(use))
                   // No read will come for a machine that requests none.
                   .filter(use -> group.getKey().planned() || use.isAnswered())
+                  .filter(use -> !use.canWaitForBoot())
                   .stream();
             })
         .toList();

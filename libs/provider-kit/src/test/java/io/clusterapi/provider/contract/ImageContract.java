@@ -16,6 +16,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,18 +69,46 @@ public abstract class ImageContract<F extends ProviderFixture> extends OnSimulat
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
   }
 
-  @Test
-  void theImageInUseIsReportedAndOnlyAnAnswerOfTheCloudMakesOneMissing() {
+  private ImageSource.Found observeListing() {
     ImageSource.Found found = list(query);
     run.snapshot()
         .notice(
             query.observationKey(), new ImageListing(found.key(), found.images(), Set.of(), null));
     run.during(Duration.ofSeconds(1));
+    return found;
+  }
+
+  private Optional<ImageReport> findReport() {
+    return ImageReport.of(run.clusterObject().getMetadata().getAnnotations());
+  }
+
+  /** Each write of the report causes a record on Kafka, and a plan in cluster-svc. */
+  @Test
+  void newMachinesWithTheSameImageCauseOneWriteOfTheReport() {
+    run.machines().forEach(run::deprovision);
+    run.until("the machines are gone", () -> run.machines().isEmpty());
+    observeListing();
+
+    Set<ImageReport> reports = new LinkedHashSet<>();
+    for (String machine : List.of("cp-1", "w-1")) {
+      run.provision(machine, machine.startsWith("cp"), "");
+      run.until(
+          machine + " is provisioned",
+          () -> {
+            findReport().ifPresent(reports::add);
+            return run.provisioned(machine);
+          });
+    }
+
+    assertThat(reports).hasSize(1);
+  }
+
+  @Test
+  void theImageInUseIsReportedAndOnlyAnAnswerOfTheCloudMakesOneMissing() {
+    ImageSource.Found found = observeListing();
 
     ImageReport.Lookup lookup =
-        ImageReport.of(run.clusterObject().getMetadata().getAnnotations())
-            .flatMap(report -> report.find(found.key()))
-            .orElseThrow();
+        findReport().flatMap(report -> report.find(found.key())).orElseThrow();
     assertThat(lookup.repair()).isEqualTo(Presence.Exists);
     assertThat(lookup.images()).singleElement().matches(ImageReport.Image::inUse);
     assertThat(BootedImage.byId(run.machineObject("w-0").getMetadata().getAnnotations()).values())

@@ -43,6 +43,11 @@ class ImageReportsTest {
         true);
   }
 
+  private static ImageUse unbooted(ImageListing listing, Map<String, String> pin) {
+    ImageUse use = use(listing, 1, pin);
+    return new ImageUse(QUERY, use.listing(), use.pin(), Map.of(), use.launch(), use.user(), true);
+  }
+
   private static Lookup lookup(ImageUse use, ImageReport before) {
     return ImageReports.of(List.of(use), before).find("key").orElseThrow();
   }
@@ -58,6 +63,23 @@ class ImageReportsTest {
         .contains(new Image("image1", Instant.ofEpochSecond(1), Presence.Missing, true));
     assertThat(free.repair()).isEqualTo(Presence.Exists);
     assertThat(pinned.repair()).isEqualTo(Presence.Missing);
+    assertThat(free.usedBy()).isEmpty();
+    assertThat(pinned.usedBy()).containsExactly("Template t");
+  }
+
+  @Test
+  void aMachineWithoutAnInstanceMattersOnlyWithAPinOrAProblem() {
+    assertThat(unbooted(listing(2, 1), null).canWaitForBoot()).isTrue();
+
+    assertThat(
+            List.of(
+                use(listing(2, 1), 1, null),
+                unbooted(listing(2, 1), Map.of()),
+                unbooted(listing(0, 1), null),
+                unbooted(null, null),
+                unbooted(listing(2, 1), null).unreadable("denied"),
+                unbooted(listing(2, 1), null).unidentified()))
+        .noneMatch(ImageUse::canWaitForBoot);
   }
 
   @Test

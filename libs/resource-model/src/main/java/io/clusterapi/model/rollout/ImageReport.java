@@ -40,7 +40,7 @@ public record ImageReport(List<Lookup> lookups) {
    *     one. Those whose place in that order is unknown come last.
    * @param repair whether the image exists that a new instance would boot
    * @param message the cause and the fix, as a sentence; null if that image exists
-   * @param usedBy up to five templates and pools, each as "Kind name"
+   * @param usedBy up to five templates and pools, each as "Kind name"; empty without a message
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Lookup(
