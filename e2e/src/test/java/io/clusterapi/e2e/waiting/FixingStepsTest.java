@@ -233,14 +233,14 @@ class FixingStepsTest {
     create("aws", "topology");
     String override = "variables: {overrides: [{name: instanceType, value: %s}]}";
     patch("Cluster", "demo", topology(override.formatted("x")));
-    advice.edit(Fix.CorrectTopology, topology(override.formatted("m5.xlarge")), Cause.None);
+    String corrected = override.formatted("m5.xlarge");
+    advice.edit(Fix.CorrectTopology, topology(corrected), Cause.None);
 
-    patch(
-        "Cluster",
-        "demo",
-        topology("metadata: {annotations: {topology.cluster.x-k8s.io/defer-upgrade: ''}}"));
+    // The patch replaces the list. Without the override, a new worker would race with the upgrade.
+    String deferral = "metadata: {annotations: {topology.cluster.x-k8s.io/defer-upgrade: ''}}";
+    patch("Cluster", "demo", topology(corrected + ", " + deferral));
     patch("Cluster", "demo", "spec: {topology: {version: %s}}".formatted(NEW));
-    advice.edit(Fix.EndDeferral, topology(override.formatted("m5.xlarge")), Cause.None);
+    advice.edit(Fix.EndDeferral, topology(corrected), Cause.None);
     assertThat(cluster.machines()).allMatch(one -> one.at("/spec/version").asText().equals(NEW));
   }
 
