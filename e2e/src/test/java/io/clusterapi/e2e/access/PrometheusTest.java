@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.e2e.stack.SimulatedClouds;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.embedded.Ports;
@@ -13,6 +14,7 @@ import io.clusterapi.local.Component;
 import io.clusterapi.local.LauncherSettings;
 import io.clusterapi.local.access.AccessSettings;
 import io.clusterapi.local.cluster.Recipe;
+import io.clusterapi.model.pinned.EndOfLifeDates;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -44,9 +46,19 @@ class PrometheusTest {
     LauncherSettings secure = new LauncherSettings(Map.of(AccessSettings.SECURE, "true"));
     // The real end of life of the cluster's version would raise an alert on some dates.
     String minor = Recipe.KUBERNETES.substring(1, Recipe.KUBERNETES.lastIndexOf('.'));
-    Map<String, String> dates = Map.of("capi.kubernetes.end-of-life", minor + "=2099-12-31");
+    Map<String, String> dates = Map.of(EndOfLifeDates.SETTING, minor + "=2099-12-31");
     try (Stack stack =
-        Stack.start(state, List.of("aws"), dates, options -> options.withLauncher(secure))) {
+        Stack.start(
+            state,
+            List.of("aws"),
+            Map.of(),
+            options -> options.withLauncher(secure).withServiceSettings(dates))) {
+      // The simulator's built-in images are old enough to raise an alert.
+      new SimulatedClouds(stack)
+          .publishImage(
+              "aws",
+              "capa-ami-ubuntu-24.04-%s-today".formatted(Recipe.KUBERNETES),
+              Map.of("kubernetes", Recipe.KUBERNETES));
       new TestCluster(stack, "default", "demo").apply(1, 0).awaitReady(1, 0);
       printFiles(stack, state);
       Process prometheus = startPrometheus();
