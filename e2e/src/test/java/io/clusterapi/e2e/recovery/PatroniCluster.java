@@ -87,7 +87,8 @@ final class PatroniCluster implements AutoCloseable {
                 "--listen-client-urls=" + url,
                 "--advertise-client-urls=" + url,
                 "--listen-peer-urls=http://127.0.0.1:" + Ports.free()));
-    for (String name : List.of("first", "second", "third")) {
+    // Patroni does not quote these in synchronous_standby_names, where "first" is a keyword.
+    for (String name : List.of("pg1", "pg2", "pg3")) {
       add(name, clients);
     }
     awaitQuery("select count(*) = 2 from pg_stat_replication where state = 'streaming'");
