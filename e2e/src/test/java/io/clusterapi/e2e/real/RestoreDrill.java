@@ -215,6 +215,12 @@ public final class RestoreDrill {
     Files.write(file, bytes);
     createRestore("damaged");
     awaitReason(RESTORE, "damaged", "SnapshotDamaged");
+    cluster.until(
+        "the failed restore has caused a new check of the snapshot",
+        () ->
+            !is(
+                cluster.api().get(OPERATIONS, "EtcdSnapshot", NAMESPACE, snapshot).orElseThrow(),
+                "Ready"));
     awaitReason("EtcdSnapshot", snapshot, "SnapshotDamaged");
 
     cluster.awaitReady(3, 1);
