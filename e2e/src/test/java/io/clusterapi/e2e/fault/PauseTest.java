@@ -52,7 +52,7 @@ class PauseTest {
           nemesis.resume(victim);
         }
         user.get(Settings.patience().toSeconds(), TimeUnit.SECONDS);
-        run.converge(Duration.ofSeconds(60), cluster);
+        run.convergeAfterLostSession(Duration.ofSeconds(60), cluster);
       }
       run.awaitQuiet();
       cluster.delete().awaitGone();

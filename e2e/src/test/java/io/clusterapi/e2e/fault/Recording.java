@@ -45,6 +45,11 @@ import java.util.function.ToLongFunction;
  * </pre>
  */
 public final class Recording implements AutoCloseable {
+  private static final int KUBECTL_RETRIES = 10;
+
+  /** What a service asks for in its 503. */
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
+
   private final Stack stack;
   private final String row;
   private final long seed;
@@ -199,6 +204,35 @@ public final class Recording implements AutoCloseable {
       cluster.awaitReached();
     }
     measure("converged", within, Duration.between(start, Instant.now()));
+  }
+
+  /**
+   * The same after a fault that ended the database session of a service. The service closes its
+   * other connections when it notices, so a read may get 503. This repeats it, as kubectl does.
+   */
+  public void convergeAfterLostSession(Duration within, FaultCluster... wanted)
+      throws InterruptedException {
+    Instant start = Instant.now();
+    for (FaultCluster cluster : wanted) {
+      awaitReachedDespiteUnavailable(cluster);
+    }
+    measure("converged", within, Duration.between(start, Instant.now()));
+  }
+
+  private static void awaitReachedDespiteUnavailable(FaultCluster cluster)
+      throws InterruptedException {
+    for (int retries = 0; ; retries++) {
+      try {
+        cluster.awaitReached();
+        return;
+      } catch (ApiFailure failure) {
+        if (failure.code() != 503 || retries == KUBECTL_RETRIES) {
+          throw failure;
+        }
+        System.out.printf("repeating a read: %s%n", failure.getMessage());
+        Thread.sleep(RETRY_AFTER.toMillis());
+      }
+    }
   }
 
   /** Writes down how long something took and may take; more is a violation of I12. */

@@ -61,6 +61,6 @@ class StandbyTest {
     cluster.scale(1, workers);
     leads.get();
     run.measure(what, LIMIT, Duration.between(start, Instant.now()));
-    run.converge(Duration.ofSeconds(60), cluster);
+    run.convergeAfterLostSession(Duration.ofSeconds(60), cluster);
   }
 }
