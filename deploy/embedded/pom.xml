@@ -6,13 +6,14 @@
   <name>Embedded Kafka and PostgreSQL</name>
   <properties>
     <postgres.platform>linux-amd64</postgres.platform>
+    <postgres.platform.version>${embedded-postgres-binaries.version}</postgres.platform.version>
   </properties>
   <dependencies>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId></dependency>
-    <dependency><groupId>io.zonky.test.postgres</groupId><artifactId>embedded-postgres-binaries-${postgres.platform}</artifactId><version>${embedded-postgres-binaries.version}</version><scope>runtime</scope></dependency>
+    <dependency><groupId>io.zonky.test.postgres</groupId><artifactId>embedded-postgres-binaries-${postgres.platform}</artifactId><version>${postgres.platform.version}</version><scope>runtime</scope></dependency>
 
     <!-- The broker has a class path of its own: its jars travel inside this module's jar (see the copy
          below), so Scala, log4j and Kafka's server never meet the classes of a service under test. -->
@@ -56,6 +57,7 @@
     <!-- Despite their name, these programs are universal. -->
     <profile><id>postgres-macos</id>
       <activation><os><family>mac</family></os></activation>
-      <properties><postgres.platform>darwin-amd64</postgres.platform></properties></profile>
+      <properties><postgres.platform>darwin-amd64</postgres.platform>
+        <postgres.platform.version>${embedded-postgres-binaries-macos.version}</postgres.platform.version></properties></profile>
   </profiles>
 </project>

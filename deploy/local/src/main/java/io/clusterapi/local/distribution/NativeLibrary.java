@@ -1,5 +1,6 @@
 package io.clusterapi.local.distribution;
 
+import java.util.Collection;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,18 +32,32 @@ enum NativeLibrary {
     this.fileName = Pattern.compile(fileName + "\\.jar$");
   }
 
-  /** The same library and version for a platform; empty if the file suits every platform. */
-  static Optional<Replacement> findReplacement(String path, Platform platform) {
+  /**
+   * The same library for a platform; empty if the file suits every platform.
+   *
+   * @param built the build's files. If one is the platform's jar, its version applies
+   */
+  static Optional<Replacement> findReplacement(
+      String path, Platform platform, Collection<String> built) {
     for (NativeLibrary library : values()) {
       Matcher found = library.fileName.matcher(path);
       if (found.find()) {
-        Artifact artifact = library.artifact(platform, found.group(1));
+        Artifact artifact =
+            library.artifact(platform, library.findVersion(platform, built).orElse(found.group(1)));
         return Optional.of(
             new Replacement(
                 library, artifact, path.substring(0, found.start()) + artifact.fileName()));
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<String> findVersion(Platform platform, Collection<String> built) {
+    return built.stream()
+        .flatMap(path -> fileName.matcher(path).results())
+        .filter(found -> found.group().equals(artifact(platform, found.group(1)).fileName()))
+        .map(found -> found.group(1))
+        .findFirst();
   }
 
   private Artifact artifact(Platform platform, String version) {

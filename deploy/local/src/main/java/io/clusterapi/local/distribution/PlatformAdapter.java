@@ -39,8 +39,9 @@ record PlatformAdapter(Path project, Platform platform, boolean withHelm) {
   void adapt(PackageListing listing) throws IOException {
     listing.files().keySet().removeIf(PACKAGING_TOOL);
     new CodecTrimmer(platform).trim(listing, project.resolve("target/native/" + platform.id()));
-    for (String path : List.copyOf(listing.files().keySet())) {
-      Optional<Replacement> replacement = NativeLibrary.findReplacement(path, platform);
+    List<String> built = List.copyOf(listing.files().keySet());
+    for (String path : built) {
+      Optional<Replacement> replacement = NativeLibrary.findReplacement(path, platform, built);
       if (replacement.isPresent()) {
         replace(listing, path, replacement.get());
       } else if (MAIN_JAR.matcher(path).matches()) {
@@ -105,8 +106,9 @@ record PlatformAdapter(Path project, Platform platform, boolean withHelm) {
 
   private String adaptClassPath(String classPath) {
     Set<String> paths = new LinkedHashSet<>();
-    for (String path : classPath.strip().split("\\s+", -1)) {
-      Optional<Replacement> replacement = NativeLibrary.findReplacement(path, platform);
+    List<String> built = List.of(classPath.strip().split("\\s+", -1));
+    for (String path : built) {
+      Optional<Replacement> replacement = NativeLibrary.findReplacement(path, platform, built);
       if (replacement.map(this::isWanted).orElse(true)) {
         paths.add(replacement.map(Replacement::path).orElse(path));
       }
