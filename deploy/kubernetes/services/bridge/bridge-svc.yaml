@@ -28,4 +28,4 @@ spec:
       serviceAccountName: bridge
       containers:
       - name: service
-        image: clusterapi/capi-bridge-svc:0.8.0
+        image: clusterapi/capi-bridge-svc:0.9.0

@@ -28,4 +28,4 @@ spec:
       serviceAccountName: cluster-svc
       containers:
       - name: service
-        image: clusterapi/capi-cluster-svc:0.8.0
+        image: clusterapi/capi-cluster-svc:0.9.0
