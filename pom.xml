@@ -55,8 +55,7 @@
 
   <!-- Every version of the project is pinned here and nowhere else. -->
   <properties>
-    <!-- CI builds with JDK 25. Installed servers, and programs that use capi-schemas, may still run on Java 17. -->
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
@@ -360,8 +359,8 @@
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>${enforcer-plugin.version}</version>
         <executions><execution><id>environment</id><goals><goal>enforce</goal></goals><configuration><rules>
-          <requireJavaVersion><version>[17,)</version><message>Cluster API on Kafka builds with JDK 17 or newer. Set JAVA_HOME to one and run the command again.</message></requireJavaVersion>
-          <requireMavenVersion><version>[3.8.7,)</version></requireMavenVersion>
+          <requireJavaVersion><version>[25,)</version><message>Cluster API on Kafka needs JDK 25 or newer. Install one, set JAVA_HOME to it, and run the command again.</message></requireJavaVersion>
+          <requireMavenVersion><version>[3.10,)</version><message>Cluster API on Kafka needs Maven 3.10 or newer. Install it, put its mvn on the PATH, and run the command again.</message></requireMavenVersion>
           <banDuplicatePomDependencyVersions/>
         </rules></configuration></execution></executions></plugin>
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
@@ -379,10 +378,6 @@
         <!-- A fault scenario keeps every record of its run. -->
         <surefire.heap>2g</surefire.heap>
         <surefire.timeout>28800</surefire.timeout><surefire.method.timeout>90 m</surefire.method.timeout></properties></profile>
-    <!-- Scripts for earlier releases may build with JDK 17, on which newer versions of these tools do not run. -->
-    <profile><id>jdk-17</id>
-      <activation><jdk>[17,21)</jdk></activation>
-      <properties><error-prone.version>2.42.0</error-prone.version><google-java-format.version>1.28.0</google-java-format.version></properties></profile>
     <!-- A build without tests is made for its programs. -->
     <profile><id>without-tests</id>
       <activation><property><name>skipTests</name></property></activation>
