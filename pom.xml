@@ -14,6 +14,8 @@
   </licenses>
 
   <modules>
+    <module>libs/failure</module>
+    <module>libs/text</module>
     <module>libs/certificates</module>
     <module>schemas</module>
     <module>libs/planning</module>
@@ -231,6 +233,8 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>freetier</artifactId><version>${awssdk.freetier.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>servicequotas</artifactId><version>${awssdk.servicequotas.version}</version></dependency>
       <dependency><groupId>com.amazonaws</groupId><artifactId>aws-java-sdk-models</artifactId><version>${aws-models.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-failure</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId><version>${project.version}</version></dependency>

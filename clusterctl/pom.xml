@@ -5,6 +5,8 @@
   <artifactId>capi-clusterctl</artifactId>
   <name>clusterctl</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-failure</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId></dependency>

@@ -5,6 +5,8 @@
   <artifactId>capi-local</artifactId>
   <name>Local launcher</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-failure</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-embedded</artifactId></dependency>

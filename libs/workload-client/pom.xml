@@ -5,6 +5,7 @@
   <artifactId>capi-workload-client</artifactId>
   <name>Workload cluster client</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-failure</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></dependency>

@@ -50,10 +50,12 @@ class ArchitectureTest {
   private static final Set<String> WITHOUT_QUARKUS =
       Set.of(
           "schemas",
+          "libs/failure",
           "libs/mirror",
           "libs/planning",
           "libs/postgres-client",
           "libs/resource-model",
+          "libs/text",
           "libs/topology",
           "libs/workload-client",
           "clusterctl",
