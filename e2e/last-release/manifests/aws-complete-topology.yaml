@@ -144,6 +144,34 @@ spec:
         description: Instance profile of the workers.
         type: string
         default: nodes.cluster-api-provider-aws.sigs.k8s.io
+  - name: images
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: Your own AMI ID for each Kubernetes version. Other versions are rejected.
+        type: object
+        maxProperties: 100
+        additionalProperties:
+          type: string
+          maxLength: 512
+          pattern: ^ami-[0-9a-z]+$
+        x-kubernetes-validations:
+        - rule: self.all(version, version.matches('^v1[.][0-9]+[.][0-9]+'))
+          message: each key must be a full Kubernetes version, such as v1.35.7
+  - name: imageLookupOrg
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: AWS account in which your own images are looked up. Without it or images, Machines boot upstream's trial images.
+        type: string
+        pattern: ^([0-9]{12})?$
+  - name: imageLookupFormat
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: Name pattern of the images in that account, such as nodes-v{{.K8sVersion}}-*. The newest match is used.
+        type: string
+        pattern: ^$|\.K8sVersion
   patches:
   - name: cluster
     definitions:
@@ -202,6 +230,62 @@ spec:
       - op: add
         path: /spec/template/spec/rollout
         value: {}
+  - name: imageLookupOrg
+    enabledIf: '{{ if and .imageLookupOrg (not .images) }}true{{ end }}'
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: AWSMachineTemplate
+        matchResources:
+          controlPlane: true
+          machineDeploymentClass:
+            names:
+            - '*'
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/imageLookupOrg
+        valueFrom:
+          variable: imageLookupOrg
+  - name: imageLookupFormat
+    enabledIf: '{{ if and .imageLookupFormat (not .images) }}true{{ end }}'
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: AWSMachineTemplate
+        matchResources:
+          controlPlane: true
+          machineDeploymentClass:
+            names:
+            - '*'
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/imageLookupFormat
+        valueFrom:
+          template: |
+            {{ if not .imageLookupOrg }}{{ fail "imageLookupFormat requires imageLookupOrg; set it to the AWS account that owns the images" }}{{ end }}
+            {{ quote .imageLookupFormat }}
+  - name: images
+    enabledIf: '{{ if .images }}true{{ end }}'
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: AWSMachineTemplate
+        matchResources:
+          controlPlane: true
+          machineDeploymentClass:
+            names:
+            - '*'
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/ami
+        valueFrom:
+          template: |
+            {{ $images := .images }}
+            {{ $version := coalesce .builtin.controlPlane.version .builtin.machineDeployment.version }}
+            {{ if not (hasKey $images $version) }}
+            {{ fail (printf "images has no entry for Kubernetes %s, only for %s; add an image for that version" $version (keys $images | sortAlpha | join ", ")) }}
+            {{ end }}
+            id: {{ get $images $version | quote }}
   - name: profiles
     definitions:
     - selector:
@@ -355,7 +439,7 @@ spec:
     wait: true
   valuesTemplate: |
     {{- $minor := (semver .ControlPlane.spec.version).Minor }}
-    {{- $tag := get (dict "25" "v1.25.15" "26" "v1.26.14" "27" "v1.27.10" "28" "v1.28.11" "29" "v1.29.10" "30" "v1.30.10" "31" "v1.31.9" "32" "v1.32.8" "33" "v1.33.4" "34" "v1.34.3" "35" "v1.35.2" "36" "v1.36.1") ($minor | max 25 | min 36 | toString) }}
+    {{- $tag := get (dict "25" "v1.25.15" "26" "v1.26.14" "27" "v1.27.10" "28" "v1.28.11" "29" "v1.29.10" "30" "v1.30.10" "31" "v1.31.9" "32" "v1.32.8" "33" "v1.33.4" "34" "v1.34.3" "35" "v1.35.2" "36" "v1.36.1" "37" "v1.37.0") ($minor | max 25 | min 37 | toString) }}
     image:
       tag: {{ $tag }}
     args:

@@ -30,23 +30,6 @@ stringData:
   AZURE_CLIENT_SECRET: simulated-password
 ---
 apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
-kind: AzureASOManagedCluster
-metadata:
-  name: azure-aks
-  namespace: azure-aks
-spec:
-  resources:
-  - apiVersion: resources.azure.com/v1api20200601
-    kind: ResourceGroup
-    metadata:
-      name: azure-aks
-      annotations:
-        serviceoperator.azure.com/credential-from: azure-aks-azure
-    spec:
-      azureName: azure-aks
-      location: eastus2
----
-apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
 kind: AzureASOManagedControlPlane
 metadata:
   name: azure-aks
@@ -73,6 +56,23 @@ spec:
       autoUpgradeProfile:
         upgradeChannel: none
         nodeOSUpgradeChannel: None
+---
+apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+kind: AzureASOManagedCluster
+metadata:
+  name: azure-aks
+  namespace: azure-aks
+spec:
+  resources:
+  - apiVersion: resources.azure.com/v1api20200601
+    kind: ResourceGroup
+    metadata:
+      name: azure-aks
+      annotations:
+        serviceoperator.azure.com/credential-from: azure-aks-azure
+    spec:
+      azureName: azure-aks
+      location: eastus2
 ---
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachinePool

@@ -186,6 +186,27 @@ spec:
         description: Resource ID of the managed identity that the add-ons use.
         type: string
         minLength: 1
+  - name: images
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: Resource ID of your own image for each Kubernetes version. Other versions are rejected.
+        type: object
+        maxProperties: 100
+        additionalProperties:
+          type: string
+          maxLength: 512
+          pattern: ^/subscriptions/.+
+        x-kubernetes-validations:
+        - rule: self.all(version, version.matches('^v1[.][0-9]+[.][0-9]+'))
+          message: each key must be a full Kubernetes version, such as v1.35.7
+  - name: galleryImage
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: Resource ID of your own gallery image definition, whose latest version is used. The Kubernetes version in its name, such as v1.35.7, follows upgrades. Without it or images, Machines boot upstream's trial images.
+        type: string
+        pattern: ^(/subscriptions/[^/]+/resourceGroups/[^/]+/providers/Microsoft\.Compute/galleries/[^/]+/images/[^/]*v1\.[0-9]+\.[0-9]+[^/]*)?$
   patches:
   - name: cluster
     definitions:
@@ -243,6 +264,52 @@ spec:
       - op: add
         path: /spec/template/spec/rollout
         value: {}
+  - name: galleryImage
+    enabledIf: '{{ if and .galleryImage (not .images) }}true{{ end }}'
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+        kind: AzureMachineTemplate
+        matchResources:
+          controlPlane: true
+          machineDeploymentClass:
+            names:
+            - '*'
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/image
+        valueFrom:
+          template: |
+            {{ $id := splitList "/" .galleryImage }}
+            {{ $version := coalesce .builtin.controlPlane.version .builtin.machineDeployment.version }}
+            computeGallery:
+              subscriptionID: {{ index $id 2 | quote }}
+              resourceGroup: {{ index $id 4 | quote }}
+              gallery: {{ index $id 8 | quote }}
+              name: {{ regexReplaceAllLiteral `v1\.[0-9]+\.[0-9]+` (index $id 10) $version | quote }}
+              version: latest
+  - name: images
+    enabledIf: '{{ if .images }}true{{ end }}'
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+        kind: AzureMachineTemplate
+        matchResources:
+          controlPlane: true
+          machineDeploymentClass:
+            names:
+            - '*'
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/image
+        valueFrom:
+          template: |
+            {{ $images := .images }}
+            {{ $version := coalesce .builtin.controlPlane.version .builtin.machineDeployment.version }}
+            {{ if not (hasKey $images $version) }}
+            {{ fail (printf "images has no entry for Kubernetes %s, only for %s; add an image for that version" $version (keys $images | sortAlpha | join ", ")) }}
+            {{ end }}
+            id: {{ get $images $version | quote }}
   - name: addOnCredentials
     definitions:
     - selector:
@@ -374,7 +441,7 @@ spec:
     wait: true
   valuesTemplate: |
     {{- $minor := (semver .ControlPlane.spec.version).Minor }}
-    {{- $tag := get (dict "25" "v1.25.24" "26" "v1.26.22" "27" "v1.27.21" "28" "v1.28.14" "29" "v1.29.15" "30" "v1.30.15" "31" "v1.31.12" "32" "v1.32.17" "33" "v1.33.12" "34" "v1.34.9" "35" "v1.35.4" "36" "v1.36.0") ($minor | max 25 | min 36 | toString) }}
+    {{- $tag := get (dict "25" "v1.25.24" "26" "v1.26.22" "27" "v1.27.21" "28" "v1.28.14" "29" "v1.29.15" "30" "v1.30.15" "31" "v1.31.12" "32" "v1.32.17" "33" "v1.33.12" "34" "v1.34.9" "35" "v1.35.4" "36" "v1.36.0" "37" "v1.37.0") ($minor | max 25 | min 37 | toString) }}
     infra:
       clusterName: "{{ .Cluster.metadata.name }}"
     cloudNodeManager:

@@ -229,7 +229,7 @@ spec:
     wait: true
   valuesTemplate: |
     {{- $minor := (semver .ControlPlane.spec.version).Minor }}
-    {{- $tag := get (dict "25" "v1.25.24" "26" "v1.26.22" "27" "v1.27.21" "28" "v1.28.14" "29" "v1.29.15" "30" "v1.30.15" "31" "v1.31.12" "32" "v1.32.17" "33" "v1.33.12" "34" "v1.34.9" "35" "v1.35.4" "36" "v1.36.0") ($minor | max 25 | min 36 | toString) }}
+    {{- $tag := get (dict "25" "v1.25.24" "26" "v1.26.22" "27" "v1.27.21" "28" "v1.28.14" "29" "v1.29.15" "30" "v1.30.15" "31" "v1.31.12" "32" "v1.32.17" "33" "v1.33.12" "34" "v1.34.9" "35" "v1.35.4" "36" "v1.36.0" "37" "v1.37.0") ($minor | max 25 | min 37 | toString) }}
     infra:
       clusterName: "{{ .Cluster.metadata.name }}"
     cloudNodeManager:

@@ -175,6 +175,20 @@ spec:
         type: array
         items:
           type: string
+  - name: images
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: Image for each Kubernetes version. It overrides image, and other versions are rejected.
+        type: object
+        maxProperties: 100
+        additionalProperties:
+          type: string
+          maxLength: 512
+          pattern: .
+        x-kubernetes-validations:
+        - rule: self.all(version, version.matches('^v1[.][0-9]+[.][0-9]+'))
+          message: each key must be a full Kubernetes version, such as v1.35.7
   patches:
   - name: cluster
     definitions:
@@ -234,6 +248,33 @@ spec:
       - op: add
         path: /spec/template/spec/rollout
         value: {}
+  - name: images
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta1
+        kind: MaasMachineTemplate
+        matchResources:
+          controlPlane: true
+          machineDeploymentClass:
+            names:
+            - '*'
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/image
+        valueFrom:
+          template: |
+            {{/* To set the images of all Clusters, write: dict "VERSION" "IMAGE" "VERSION" "IMAGE" */}}
+            {{ $ofClass := dict }}
+            {{ $images := default $ofClass .images }}
+            {{ $version := coalesce .builtin.controlPlane.version .builtin.machineDeployment.version }}
+            {{ if $images }}
+            {{ if not (hasKey $images $version) }}
+            {{ fail (printf "images has no entry for Kubernetes %s, only for %s; add an image for that version" $version (keys $images | sortAlpha | join ", ")) }}
+            {{ end }}
+            {{ get $images $version | quote }}
+            {{ else }}
+            {{ regexReplaceAllLiteral `v1\.[0-9]+\.[0-9]+` .image $version | quote }}
+            {{ end }}
   - name: zones
     enabledIf: '{{ if .zones }}true{{ end }}'
     definitions:

@@ -257,6 +257,20 @@ spec:
         additionalProperties:
           type: string
         default: {}
+  - name: images
+    required: false
+    schema:
+      openAPIV3Schema:
+        description: VM template for each Kubernetes version. It overrides template, and other versions are rejected.
+        type: object
+        maxProperties: 100
+        additionalProperties:
+          type: string
+          maxLength: 512
+          pattern: .
+        x-kubernetes-validations:
+        - rule: self.all(version, version.matches('^v1[.][0-9]+[.][0-9]+'))
+          message: each key must be a full Kubernetes version, such as v1.35.7
   patches:
   - name: cluster
     definitions:
@@ -442,6 +456,33 @@ spec:
       - op: add
         path: /spec/template/spec/rollout
         value: {}
+  - name: images
+    definitions:
+    - selector:
+        apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+        kind: VSphereMachineTemplate
+        matchResources:
+          controlPlane: true
+          machineDeploymentClass:
+            names:
+            - '*'
+      jsonPatches:
+      - op: add
+        path: /spec/template/spec/template
+        valueFrom:
+          template: |
+            {{/* To set the images of all Clusters, write: dict "VERSION" "IMAGE" "VERSION" "IMAGE" */}}
+            {{ $ofClass := dict }}
+            {{ $images := default $ofClass .images }}
+            {{ $version := coalesce .builtin.controlPlane.version .builtin.machineDeployment.version }}
+            {{ if $images }}
+            {{ if not (hasKey $images $version) }}
+            {{ fail (printf "images has no entry for Kubernetes %s, only for %s; add an image for that version" $version (keys $images | sortAlpha | join ", ")) }}
+            {{ end }}
+            {{ get $images $version | quote }}
+            {{ else }}
+            {{ regexReplaceAllLiteral `v1\.[0-9]+\.[0-9]+` .template $version | quote }}
+            {{ end }}
   - name: zones
     definitions:
     - selector:
@@ -580,7 +621,7 @@ spec:
     key: cloud.yaml
   valuesTemplate: |
     {{- $minor := (semver .ControlPlane.spec.version).Minor }}
-    {{- $tag := get (dict "28" "v1.28.0" "29" "v1.29.0" "30" "v1.30.1" "31" "v1.31.0" "32" "v1.32.2" "33" "v1.33.0" "34" "v1.34.0" "35" "v1.35.1" "36" "v1.36.0") ($minor | max 28 | min 36 | toString) }}
+    {{- $tag := get (dict "28" "v1.28.0" "29" "v1.29.0" "30" "v1.30.1" "31" "v1.31.0" "32" "v1.32.2" "33" "v1.33.0" "34" "v1.34.0" "35" "v1.35.1" "36" "v1.36.0" "37" "v1.37.0") ($minor | max 28 | min 37 | toString) }}
     daemonset:
       tag: {{ $tag }}
       tolerations: [{operator: Exists}]

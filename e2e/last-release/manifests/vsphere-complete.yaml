@@ -287,7 +287,7 @@ spec:
     key: cloud.yaml
   valuesTemplate: |
     {{- $minor := (semver .ControlPlane.spec.version).Minor }}
-    {{- $tag := get (dict "28" "v1.28.0" "29" "v1.29.0" "30" "v1.30.1" "31" "v1.31.0" "32" "v1.32.2" "33" "v1.33.0" "34" "v1.34.0" "35" "v1.35.1" "36" "v1.36.0") ($minor | max 28 | min 36 | toString) }}
+    {{- $tag := get (dict "28" "v1.28.0" "29" "v1.29.0" "30" "v1.30.1" "31" "v1.31.0" "32" "v1.32.2" "33" "v1.33.0" "34" "v1.34.0" "35" "v1.35.1" "36" "v1.36.0" "37" "v1.37.0") ($minor | max 28 | min 37 | toString) }}
     daemonset:
       tag: {{ $tag }}
       tolerations: [{operator: Exists}]

@@ -13,6 +13,14 @@ capi:
     -f: {takesValue: true}
     -h: {}
     required: [-f]
+  backup:
+    --help: {}
+    --passphrase-file: {takesValue: true}
+    --version: {}
+    -V: {}
+    -h: {}
+    argument 0: {}
+    required: [argument 0]
   bench:
     --help: {}
     --version: {}
@@ -148,12 +156,15 @@ capi:
     --cloud:
       enum: [sim, real]
       takesValue: true
+    --drill: {}
     --dry-run: {}
     --from: {takesValue: true}
     --help: {}
     --infrastructure:
       forms: [repeated, 'split at ,']
       takesValue: true
+    --passphrase-file: {takesValue: true}
+    --restore: {takesValue: true}
     --set:
       forms: [repeated]
       takesValue: true
@@ -338,6 +349,26 @@ capi:
       -h: {}
       argument 0: {}
       required: [argument 0]
+  topics:
+    --bridge: {}
+    --help: {}
+    --infrastructure:
+      forms: [repeated, 'split at ,']
+      takesValue: true
+    --output:
+      default: table
+      enum: [table, json, asyncapi]
+      takesValue: true
+    --set:
+      forms: [repeated]
+      takesValue: true
+    --version: {}
+    -V: {}
+    -h: {}
+    -o:
+      default: table
+      enum: [table, json, asyncapi]
+      takesValue: true
   uninstall:
     --force: {}
     --help: {}
@@ -405,7 +436,7 @@ clusterctl:
   alpha:
     --help: {}
     -h: {}
-    rollout: &id002
+    rollout: &id003
       --help: {}
       -h: {}
       approve:
@@ -516,7 +547,7 @@ clusterctl:
           default: text
           enum: [text, json, yaml]
           takesValue: true
-    topology: &id004
+    topology: &id005
       --help: {}
       -h: {}
       plan:
@@ -839,6 +870,7 @@ clusterctl:
       --kubeconfig-context: {takesValue: true}
       --namespace: {takesValue: true}
       --role: {default: view, takesValue: true}
+      --use: {}
       -h: {}
       -n: {takesValue: true}
       argument 0: {}
@@ -892,6 +924,21 @@ clusterctl:
         default: text
         enum: [text, json, yaml]
         takesValue: true
+    sessions: &id002
+      --help: {}
+      --kubeconfig: {takesValue: true}
+      --kubeconfig-context: {takesValue: true}
+      --output:
+        default: text
+        enum: [TEXT, JSON]
+        takesValue: true
+      -h: {}
+      -o:
+        default: text
+        enum: [TEXT, JSON]
+        takesValue: true
+      argument 0: {}
+      required: [argument 0]
   init:
     --addon:
       forms: [repeated, 'split at ,']
@@ -1024,6 +1071,24 @@ clusterctl:
         forms: [repeated, 'split at ,']
         takesValue: true
       -n: {default: capi-system, takesValue: true}
+  login:
+    --ca-fingerprint: {takesValue: true}
+    --callback-port: {default: '0', takesValue: true}
+    --certificate-authority: {takesValue: true}
+    --help: {}
+    --kubeconfig: {takesValue: true}
+    --namespace: {takesValue: true}
+    --no-browser: {}
+    --reauthenticate: {}
+    -h: {}
+    -n: {takesValue: true}
+    argument 0: {}
+    required: [argument 0]
+  logout:
+    --help: {}
+    --kubeconfig: {takesValue: true}
+    -h: {}
+    argument 0: {}
   move:
     --abort: {}
     --all-namespaces: {}
@@ -1086,8 +1151,10 @@ clusterctl:
     --timeout: {default: '1800', takesValue: true}
     -h: {}
   restore:
+    --drill: {}
     --force: {}
     --help: {}
+    --in-place: {}
     --kubeconfig: {takesValue: true}
     --kubeconfig-context: {takesValue: true}
     --passphrase-file: {takesValue: true}
@@ -1098,10 +1165,17 @@ clusterctl:
     --step-timeout:
       statedDefault: ['300']
       takesValue: true
+    --take-back:
+      forms: [repeated]
+      takesValue: true
     --verify: {}
     -h: {}
     argument 0: {}
-  rollout: *id002
+  revoke:
+    --help: {}
+    -h: {}
+    sessions: *id002
+  rollout: *id003
   rotate:
     --help: {}
     -h: {}
@@ -1189,14 +1263,14 @@ clusterctl:
       -y: {}
       argument 0: {}
       required: [argument 0]
-    schedules: &id003
+    schedules: &id004
       --help: {}
       --kubeconfig: {takesValue: true}
       --kubeconfig-context: {takesValue: true}
       --namespace: {takesValue: true}
       -h: {}
       -n: {takesValue: true}
-    stores: *id003
+    stores: *id004
     take:
       --help: {}
       --kubeconfig: {takesValue: true}
@@ -1221,7 +1295,7 @@ clusterctl:
     -n: {takesValue: true}
     -o: {takesValue: true}
     argument 0: {}
-  topology: *id004
+  topology: *id005
   upgrade:
     --help: {}
     -h: {}

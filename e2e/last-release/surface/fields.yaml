@@ -13,7 +13,10 @@ io.clusterapi.BackupStatus:
   .location: {type: string}
   .phase: {type: string}
   .problem: {type: string}
+  .sharesDataDisk: {type: boolean}
   .takenAt: {format: date-time, type: string}
+  .unsavedKeys:
+    '[]': {type: string}
 io.clusterapi.CheckReport:
   .findings:
     '[]':
@@ -23,6 +26,7 @@ io.clusterapi.CheckReport:
       .name: {type: string}
       .remedy: {type: string}
       .result: {type: string}
+      .retryable: {type: boolean}
       .subject: {type: string}
   .result: {type: string}
 io.clusterapi.CheckRequest:
@@ -66,6 +70,13 @@ io.clusterapi.ClusterMoment:
   .kind: {type: string}
   .metadata: {type: HistoryMeta}
   .retention: {type: string}
+io.clusterapi.DatabaseRecovery:
+  .services:
+    .*:
+      .finding: {type: string}
+      .phase: {type: string}
+io.clusterapi.DatabaseRecoveryRequest:
+  .step: {type: string}
 io.clusterapi.Diagnostics:
   .lag: {type: AnyObject}
   .plane: {type: boolean}
@@ -107,10 +118,12 @@ io.clusterapi.HistoryEntry:
   .at: {format: date-time, type: string}
   .by:
     .controller: {type: string}
+    .displayName: {type: string}
     .manager: {type: string}
     .user: {type: string}
   .cause:
     .at: {format: date-time, type: string}
+    .displayName: {type: string}
     .object: {type: ObjectReference}
     .reason: {type: string}
     .user: {type: string}
@@ -134,6 +147,43 @@ io.clusterapi.KafkaRecovery:
       .round: {type: integer}
 io.clusterapi.KafkaRecoveryRequest:
   .start: {type: boolean}
+io.clusterapi.Login:
+  .allNamespaces: {type: boolean}
+  .displayName: {type: string}
+  .expires: {format: date-time, type: string}
+  .groups:
+    '[]': {type: string}
+  .namespaces:
+    '[]': {type: string}
+  .pending: {type: boolean}
+  .renews: {type: boolean}
+  .slowDown: {type: boolean}
+  .token: {type: string}
+  .user: {type: string}
+io.clusterapi.LoginFinishRequest:
+  .code: {type: string}
+  .deviceCode: {type: string}
+  .flow: {type: string}
+  .port: {type: integer}
+io.clusterapi.LoginFlow:
+  .deviceCode: {type: string}
+  .expiresInSeconds: {type: integer}
+  .flow: {type: string}
+  .intervalSeconds: {type: integer}
+  .state: {type: string}
+  .url: {type: string}
+  .userCode: {type: string}
+io.clusterapi.LoginStartRequest:
+  .port: {type: integer}
+  .prompt: {type: boolean}
+io.clusterapi.LoginTarget:
+  .certificateAuthority: {type: string}
+  .fingerprint: {type: string}
+  .url: {type: string}
+io.clusterapi.Logout:
+  .ended: {type: boolean}
+io.clusterapi.LogoutRequest:
+  .token: {type: string}
 io.clusterapi.MergePatch: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.clusterapi.MoveResult:
   .result: {x-kubernetes-preserve-unknown-fields: true}
@@ -145,8 +195,9 @@ io.clusterapi.Plan:
   .allowed: {type: boolean}
   .complete: {type: boolean}
   .destroys:
-    .cloud:
+    .cloud: &id025
       '[]':
+        .detail: {type: string}
         .id: {type: string}
         .ownerKind: {type: string}
         .ownerName: {type: string}
@@ -156,6 +207,7 @@ io.clusterapi.Plan:
     .newestSnapshot:
       .name: {type: string}
       .takenAt: {format: date-time, type: string}
+    .remaining: *id025
   .machines:
     '[]':
       .action: {type: string}
@@ -198,6 +250,45 @@ io.clusterapi.PlanRequest:
     minItems: 1
   .cluster: {type: string}
   required: [cluster, changes]
+io.clusterapi.RolloutRequest:
+  .clusters:
+    '[]': {type: string}
+  .policies:
+    '[]': {type: string}
+io.clusterapi.RolloutStates:
+  .clusters:
+    .*:
+      .standing:
+        .cause: {type: string}
+        .change: {type: string}
+        .cluster: {type: string}
+        .deferred: {type: string}
+        .machines: {type: integer}
+        .message: {type: string}
+        .policy: {type: string}
+        .rotating: {type: boolean}
+        .stage: {type: string}
+        .state: {type: string}
+        .version: {type: string}
+      .unfinished: {type: boolean}
+      .waiting:
+        .message: {type: string}
+        .reason: {type: string}
+        .until: {format: date-time, type: string}
+  .policies:
+    .*:
+      .marks: {type: Texts}
+      .summary:
+        .images:
+          '[]': {type: AnyObject}
+        .message: {type: string}
+        .name: {type: string}
+        .reason: {type: string}
+        .stages:
+          '[]': {type: AnyObject}
+        .state: {type: string}
+        .warning: {type: string}
+  required: [clusters, policies]
 io.clusterapi.SafetyFinding:
   .message: {type: string}
   .next: {type: string}
@@ -213,17 +304,43 @@ io.clusterapi.SafetyReport:
           .text: {type: string}
           .time: {format: date-time, type: string}
           .verdict: {type: string}
+      .createdAt: {format: date-time, type: string}
       .findings:
         '[]': {type: SafetyFinding}
       .name: {type: string}
       .namespace: {type: string}
       .verdict: {type: string}
+  .outdated:
+    .clusters:
+      '[]':
+        .checks:
+          .*:
+            .object: {type: string}
+            .text: {type: string}
+            .time: {format: date-time, type: string}
+            .urgency: {type: string}
+        .name: {type: string}
+        .namespace: {type: string}
+        .urgency: {type: string}
+        .version: {type: string}
+    .findings:
+      '[]':
+        .clusters:
+          '[]': {type: string}
+        .message: {type: string}
+        .next: {type: string}
+        .reason: {type: string}
+        .urgency: {type: string}
   .planeBackup:
     .ageSeconds: {type: integer}
     .location: {type: string}
     .message: {type: string}
+    .missingClusters:
+      '[]': {type: string}
     .takenAt: {format: date-time, type: string}
     .verdict: {type: string}
+    .warnings:
+      '[]': {type: string}
   .safeguards:
     '[]':
       .finding: {type: SafetyFinding}
@@ -251,12 +368,14 @@ io.clusterapi.ServiceInfo:
   .os: {type: Texts}
 io.clusterapi.Session:
   .allNamespaces: {type: boolean}
+  .displayName: {type: string}
   .expires: {format: date-time, type: string}
   .groups:
     '[]': {type: string}
   .key: {type: string}
   .namespaces:
     '[]': {type: string}
+  .renews: {type: boolean}
   .user: {type: string}
 io.clusterapi.SignInLink:
   .expires: {format: date-time, type: string}
@@ -269,6 +388,57 @@ io.clusterapi.SignInRequest:
 io.clusterapi.StrategicMergePatch: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.clusterapi.Texts:
   .*: {type: string}
+io.clusterapi.UpgradeAnswer:
+  .next:
+    .changes:
+      '[]': {type: AnyObject}
+    .complete: {type: boolean}
+    .version: {type: string}
+    .waitsFor: {type: string}
+  .plan:
+    .notes:
+      '[]': {type: string}
+    .stages:
+      '[]':
+        .rollouts:
+          '[]': {type: UpgradeRollout}
+        .variables: {type: Texts}
+        .version: {type: string}
+    .to: {type: string}
+  .rejection:
+    .field: {type: string}
+    .fix: {type: string}
+    .message: {type: string}
+io.clusterapi.UpgradeRequest:
+  .cluster: {type: string}
+  .commandLine: {type: boolean}
+  .images: {type: Texts}
+  .to: {type: string}
+  .versionOnly: {type: boolean}
+  .via:
+    '[]': {type: string}
+  required: [cluster, to]
+io.clusterapi.UpgradeRollout:
+  .addOns:
+    '[]': {type: string}
+  .image:
+    .path: {type: string}
+    .value: {type: string}
+  .kind: {type: string}
+  .name: {type: string}
+  .ofTopology: {type: boolean}
+  .work: {type: string}
+io.clusterapi.UserSessions:
+  .displayName: {type: string}
+  .email: {type: string}
+  .sessions:
+    '[]':
+      .expires: {format: date-time, type: string}
+      .type: {type: string}
+  .user: {type: string}
+io.clusterapi.UserSessionsRequest:
+  .revoke: {type: boolean}
+  .user: {type: string}
 io.clusterapi.Version:
   .buildDate: {type: string}
   .compiler: {type: string}
@@ -281,14 +451,20 @@ io.clusterapi.Version:
   .platform: {type: string}
 io.clusterapi.Wait:
   .cause: {type: string}
+  .deadline: {format: date-time, type: string}
   .detail: {type: string}
   .hold: {type: Wait}
   .need: {type: string}
   .next:
     '[]':
       .command: {type: string}
+      .effect: {type: string}
+      .fix: {type: string}
       .text: {type: string}
   .object: {type: string}
+  .overdue: {type: boolean}
+  .responsible: {type: string}
+  .rollout: {type: RolloutStates}
   .since: {format: date-time, type: string}
   .text: {type: string}
   .unread:
@@ -299,6 +475,7 @@ io.clusterapi.WaitRequest:
   .objects:
     '[]': {type: AnyObject}
     maxItems: 500
+  .rollout: {type: boolean}
   required: [cluster]
 io.clusterapi.operations.v1alpha1.AccessGrant:
   .apiVersion: {type: string}
@@ -314,8 +491,10 @@ io.clusterapi.operations.v1alpha1.AccessGrant:
   .status:
     .authorities: {type: string}
     .certificate: {type: string}
-    .conditions: &id024
-      '[]': &id073
+    .conditions: &id026
+      '[]': &id076
+        .cause:
+          .*: {type: string}
         .lastTransitionTime: {format: date-time, type: string}
         .message: {maxLength: 32768, type: string}
         .observedGeneration: {format: int64, minimum: 0.0, type: integer}
@@ -361,7 +540,7 @@ io.clusterapi.operations.v1alpha1.CredentialRotation:
       minItems: 1
     required: [clusterName, targets]
   .status:
-    .conditions: *id024
+    .conditions: *id026
     .finishedAt: {format: date-time, type: string}
     .observedGeneration: {format: int64, type: integer}
     .phase: {maxLength: 63, minLength: 1, type: string}
@@ -377,7 +556,7 @@ io.clusterapi.operations.v1alpha1.DeletionRequest:
     .gracePeriod: {maxLength: 63, minLength: 1, type: string}
     required: [clusterName, clusterUID, gracePeriod]
   .status:
-    .conditions: *id024
+    .conditions: *id026
     .deleteAt: {format: date-time, type: string}
     .observedGeneration: {format: int64, type: integer}
   required: [spec]
@@ -402,7 +581,7 @@ io.clusterapi.operations.v1alpha1.EtcdRestore:
       maxItems: 2
     required: [clusterName, clusterUID, destroyControlPlane, snapshotName]
   .status:
-    .conditions: *id024
+    .conditions: *id026
     .finishedAt: {format: date-time, type: string}
     .lastSnapshot: {maxLength: 253, minLength: 1, type: string}
     .observedGeneration: {format: int64, type: integer}
@@ -423,7 +602,7 @@ io.clusterapi.operations.v1alpha1.EtcdSnapshot:
     required: [clusterName, storeName]
   .status:
     .clusterUID: {maxLength: 63, minLength: 1, type: string}
-    .conditions: *id024
+    .conditions: *id026
     .etcdVersion: {maxLength: 63, type: string}
     .holdsAlarm: {type: boolean}
     .id: {maxLength: 253, minLength: 1, type: string}
@@ -445,7 +624,7 @@ io.clusterapi.operations.v1alpha1.EtcdSnapshotSchedule:
   .metadata: {type: ObjectMeta}
   .spec:
     .beforeUpgrade: {type: boolean}
-    .clusterSelector: &id025
+    .clusterSelector: &id027
       .matchExpressions:
         '[]':
           .key: {type: string}
@@ -467,9 +646,9 @@ io.clusterapi.operations.v1alpha1.EtcdSnapshotSchedule:
       .weekly: {format: int32, maximum: 1000.0, minimum: 0.0, type: integer}
     .storeName: {maxLength: 253, minLength: 1, type: string}
     required: [clusterSelector, every, storeName]
-  .status:
+  .status: &id028
     .clusters: {format: int32, type: integer}
-    .conditions: *id024
+    .conditions: *id026
     .observedGeneration: {format: int64, type: integer}
   required: [spec]
 io.clusterapi.operations.v1alpha1.MaintenanceWindow:
@@ -477,7 +656,7 @@ io.clusterapi.operations.v1alpha1.MaintenanceWindow:
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .clusterSelector: *id025
+    .clusterSelector: *id027
     .exclusions:
       '[]':
         .from: {format: date-time, type: string}
@@ -501,7 +680,7 @@ io.clusterapi.operations.v1alpha1.MaintenanceWindow:
   .status:
     .closesAt: {format: date-time, type: string}
     .clusters: {format: int32, type: integer}
-    .conditions: *id024
+    .conditions: *id026
     .observedGeneration: {format: int64, type: integer}
     .open: {type: boolean}
     .opensAt: {format: date-time, type: string}
@@ -520,14 +699,21 @@ io.clusterapi.operations.v1alpha1.RolloutPolicy:
         required: [type]
       maxItems: 16
       minItems: 1
+    .images:
+      .hold: {type: boolean}
+      .pin: {type: boolean}
+      .skip:
+        '[]': {type: string}
+        maxItems: 100
     .maxFailures: {format: int32, maximum: 100.0, minimum: 0.0, type: integer}
+    .maxMachineAge: {maxLength: 63, minLength: 1, type: string}
     .progressDeadline: {maxLength: 63, minLength: 1, type: string}
     .stages:
       '[]':
         .approval:
           enum: [Automatic, Manual]
           type: string
-        .clusterSelector: *id025
+        .clusterSelector: *id027
         .maxConcurrent: {anyOf: '[{"type":"integer"},{"type":"string"}]', x-kubernetes-int-or-string: true}
         .name: {maxLength: 63, minLength: 1, type: string}
         .soak: {maxLength: 63, minLength: 1, type: string}
@@ -537,9 +723,21 @@ io.clusterapi.operations.v1alpha1.RolloutPolicy:
     required: [stages]
   .status:
     .clusters: {format: int32, type: integer}
-    .conditions: *id024
+    .conditions: *id026
     .currentStage: {maxLength: 63, minLength: 1, type: string}
     .finishedAt: {format: date-time, type: string}
+    .images:
+      '[]':
+        .failed:
+          '[]': {type: string}
+        .initial: {type: string}
+        .lookup: {type: string}
+        .message: {type: string}
+        .proved:
+          '[]': {type: string}
+        .stage: {type: string}
+        .target: {type: string}
+      maxItems: 500
     .observedGeneration: {format: int64, type: integer}
     .permits:
       '[]':
@@ -547,6 +745,7 @@ io.clusterapi.operations.v1alpha1.RolloutPolicy:
         .grantedAt: {format: date-time, type: string}
         .name: {type: string}
         .namespace: {type: string}
+        .refresh: {type: boolean}
         .repair: {type: boolean}
         .stage: {type: string}
         .ticket: {type: string}
@@ -597,7 +796,7 @@ io.clusterapi.operations.v1alpha1.SnapshotStore:
       required: [bucket, endpoint, secretName]
     required: [encryption]
   .status:
-    .conditions: *id024
+    .conditions: *id026
     .keyIDs:
       '[]': {type: string}
       maxItems: 1000
@@ -626,7 +825,7 @@ io.clusterapi.operations.v1alpha1.UpgradeCheck:
     required: [clusterName]
   .status:
     .checkedAt: {format: date-time, type: string}
-    .conditions: *id024
+    .conditions: *id026
     .findings:
       '[]':
         .check: {maxLength: 63, minLength: 1, type: string}
@@ -636,12 +835,36 @@ io.clusterapi.operations.v1alpha1.UpgradeCheck:
         .result:
           enum: [Passed, Skipped, Warning, Unknown, Failed]
           type: string
+        .retryable: {type: boolean}
         .waived: {type: boolean}
         required: [check, message, result]
       maxItems: 100
     .observedGeneration: {format: int64, type: integer}
     .run: {maxLength: 253, minLength: 1, type: string}
     .version: {maxLength: 253, minLength: 1, type: string}
+  required: [spec]
+io.clusterapi.operations.v1alpha1.WorkloadCheck:
+  .apiVersion: {type: string}
+  .kind: {type: string}
+  .metadata: {type: ObjectMeta}
+  .spec:
+    .clusterSelector: *id027
+    .correctionsAfter: {maxLength: 63, minLength: 1, type: string}
+    .rules:
+      '[]':
+        .apiVersion: {maxLength: 317, minLength: 1, type: string}
+        .expression: {maxLength: 4096, minLength: 1, type: string}
+        .kind: {maxLength: 63, minLength: 1, type: string}
+        .minObjects: {format: int32, maximum: 3000.0, minimum: 0.0, type: integer}
+        .name: {maxLength: 253, minLength: 1, type: string}
+        .namespace: {maxLength: 63, minLength: 1, type: string}
+        .selector: *id027
+        required: [apiVersion, expression, kind]
+      maxItems: 16
+      minItems: 1
+    .stableFor: {maxLength: 63, minLength: 1, type: string}
+    required: [clusterSelector, rules]
+  .status: *id028
   required: [spec]
 io.k8s.api.core.v1.ConfigMap:
   .apiVersion: {type: string}
@@ -987,7 +1210,7 @@ io.x-k8s.cluster.addons.v1alpha1.HelmChartProxy:
   .metadata: {type: ObjectMeta}
   .spec:
     .chartName: {maxLength: 253, minLength: 1, type: string}
-    .clusterSelector: *id025
+    .clusterSelector: *id027
     .credentials:
       .key: {maxLength: 253, type: string}
       .secret:
@@ -1043,7 +1266,7 @@ io.x-k8s.cluster.addons.v1alpha1.HelmChartProxy:
     .version: {maxLength: 128, type: string}
     required: [chartName, clusterSelector, repoURL]
   .status:
-    .conditions: *id024
+    .conditions: *id026
     .matchingClusters:
       '[]':
         .apiVersion: {type: string}
@@ -1075,7 +1298,7 @@ io.x-k8s.cluster.addons.v1alpha1.HelmReleaseProxy:
     required: [chartName, clusterRef, repoURL]
   .status:
     .chartGeneration: {format: int64, type: integer}
-    .conditions: *id024
+    .conditions: *id026
     .observedGeneration: {format: int64, minimum: 1.0, type: integer}
     .revision: {format: int32, type: integer}
     .status: {type: string}
@@ -1088,7 +1311,7 @@ io.x-k8s.cluster.addons.v1beta2.ClusterResourceSet:
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .clusterSelector: *id025
+    .clusterSelector: *id027
     .resources:
       '[]':
         .kind:
@@ -1103,11 +1326,13 @@ io.x-k8s.cluster.addons.v1beta2.ClusterResourceSet:
       type: string
     required: [clusterSelector, resources]
   .status:
-    .conditions: *id024
-    .deprecated: &id104
-      .v1beta1: &id056
-        .conditions: &id034
+    .conditions: *id026
+    .deprecated: &id107
+      .v1beta1: &id059
+        .conditions: &id037
           '[]':
+            .cause:
+              .*: {type: string}
             .lastTransitionTime: {format: date-time, type: string}
             .message: {maxLength: 10240, minLength: 1, type: string}
             .reason: {maxLength: 256, minLength: 1, type: string}
@@ -1148,7 +1373,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id035
+  .spec: &id038
     .bootCommands:
       '[]': {maxLength: 10240, minLength: 1, type: string}
       maxItems: 1000
@@ -1159,7 +1384,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
           '[]': {maxLength: 253, minLength: 1, type: string}
           maxItems: 100
           minItems: 1
-        .extraArgs: &id026
+        .extraArgs: &id029
           '[]':
             .name: {maxLength: 256, minLength: 1, type: string}
             .value: {maxLength: 1024, type: string}
@@ -1169,8 +1394,8 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
           x-kubernetes-list-map-keys: '["name","value"]'
           x-kubernetes-list-type: map
           x-kubernetes-validations: '[{"message":"extraArgs name must be unique","rule":"self.all(x, self.exists_one(y, x.name == y.name))"}]'
-        .extraEnvs: &id027
-          '[]': &id041
+        .extraEnvs: &id030
+          '[]': &id044
             .name: {type: string}
             .value: {type: string}
             .valueFrom:
@@ -1191,7 +1416,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
                 required: [key, path, volumeName]
               .resourceFieldRef:
                 .containerName: {type: string}
-                .divisor: &id052 {anyOf: '[{"type":"integer"},{"type":"string"}]', pattern: '^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$',
+                .divisor: &id055 {anyOf: '[{"type":"integer"},{"type":"string"}]', pattern: '^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?$',
                   x-kubernetes-int-or-string: true}
                 .resource: {type: string}
                 required: [resource]
@@ -1203,7 +1428,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
             required: [name]
           maxItems: 100
           minItems: 1
-        .extraVolumes: &id028
+        .extraVolumes: &id031
           '[]':
             .hostPath: {maxLength: 512, minLength: 1, type: string}
             .mountPath: {maxLength: 512, minLength: 1, type: string}
@@ -1218,10 +1443,10 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
       .certificateValidityPeriodDays: {format: int32, maximum: 1095.0, minimum: 1.0, type: integer}
       .certificatesDir: {maxLength: 512, minLength: 1, type: string}
       .controlPlaneEndpoint: {maxLength: 512, minLength: 1, type: string}
-      .controllerManager: &id029
-        .extraArgs: *id026
-        .extraEnvs: *id027
-        .extraVolumes: *id028
+      .controllerManager: &id032
+        .extraArgs: *id029
+        .extraEnvs: *id030
+        .extraVolumes: *id031
         minProperties: 1
       .dns:
         .imageRepository: {maxLength: 512, minLength: 1, type: string}
@@ -1242,8 +1467,8 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
           required: [caFile, certFile, endpoints, keyFile]
         .local:
           .dataDir: {maxLength: 512, minLength: 1, type: string}
-          .extraArgs: *id026
-          .extraEnvs: *id027
+          .extraArgs: *id029
+          .extraEnvs: *id030
           .imageRepository: {maxLength: 512, minLength: 1, type: string}
           .imageTag: {maxLength: 256, minLength: 1, type: string}
           .peerCertSANs:
@@ -1259,9 +1484,9 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
       .featureGates:
         .*: {type: boolean}
       .imageRepository: {maxLength: 512, minLength: 1, type: string}
-      .scheduler: *id029
+      .scheduler: *id032
       minProperties: 1
-    .diskSetup: &id036
+    .diskSetup: &id039
       .filesystems:
         '[]':
           .device: {maxLength: 256, minLength: 1, type: string}
@@ -1296,18 +1521,19 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
         maxItems: 100
       minProperties: 1
     .files:
-      '[]': &id037
+      '[]': &id040
         .append: {type: boolean}
         .content: {maxLength: 10240, minLength: 1, type: string}
         .contentFormat:
           enum: [Raw, Template]
           type: string
-        .contentFrom: &id033
+        .contentFrom: &id036
           .secret:
             .key: {maxLength: 256, minLength: 1, type: string}
             .name: {maxLength: 253, minLength: 1, type: string}
             required: [key, name]
           required: [secret]
+        .defer: {type: boolean}
         .encoding:
           enum: [base64, gzip, gzip+base64]
           type: string
@@ -1347,11 +1573,11 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
           required: [token]
         maxItems: 100
         minItems: 1
-      .localAPIEndpoint: &id030
+      .localAPIEndpoint: &id033
         .advertiseAddress: {maxLength: 39, minLength: 1, type: string}
         .bindPort: {format: int32, minimum: 1.0, type: integer}
         minProperties: 1
-      .nodeRegistration: &id031
+      .nodeRegistration: &id034
         .criSocket: {maxLength: 512, minLength: 1, type: string}
         .ignorePreflightErrors:
           '[]': {maxLength: 512, minLength: 1, type: string}
@@ -1388,7 +1614,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
         '[]': {maxLength: 256, minLength: 1, type: string}
         maxItems: 50
         minItems: 1
-      .timeouts: &id032
+      .timeouts: &id035
         .controlPlaneComponentHealthCheckSeconds: {format: int32, minimum: 0.0, type: integer}
         .discoverySeconds: {format: int32, minimum: 0.0, type: integer}
         .etcdAPICallSeconds: {format: int32, minimum: 0.0, type: integer}
@@ -1400,7 +1626,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
     .joinConfiguration:
       .caCertPath: {maxLength: 512, minLength: 1, type: string}
       .controlPlane:
-        .localAPIEndpoint: *id030
+        .localAPIEndpoint: *id033
       .discovery:
         .bootstrapToken:
           .apiServerEndpoint: {maxLength: 512, minLength: 1, type: string}
@@ -1448,7 +1674,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
           required: [kubeConfigPath]
         .tlsBootstrapToken: {maxLength: 512, minLength: 1, type: string}
         minProperties: 1
-      .nodeRegistration: *id031
+      .nodeRegistration: *id034
       .patches:
         .directory: {maxLength: 512, minLength: 1, type: string}
         minProperties: 1
@@ -1456,7 +1682,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
         '[]': {maxLength: 256, minLength: 1, type: string}
         maxItems: 50
         minItems: 1
-      .timeouts: *id032
+      .timeouts: *id035
       minProperties: 1
     .mounts:
       '[]':
@@ -1480,7 +1706,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
       maxItems: 1000
       minItems: 1
     .users:
-      '[]': &id038
+      '[]': &id041
         .gecos: {maxLength: 256, minLength: 1, type: string}
         .groups: {maxLength: 256, minLength: 1, type: string}
         .homeDir: {maxLength: 256, minLength: 1, type: string}
@@ -1488,7 +1714,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
         .lockPassword: {type: boolean}
         .name: {maxLength: 256, minLength: 1, type: string}
         .passwd: {maxLength: 256, minLength: 1, type: string}
-        .passwdFrom: *id033
+        .passwdFrom: *id036
         .primaryGroup: {maxLength: 256, minLength: 1, type: string}
         .shell: {maxLength: 256, minLength: 1, type: string}
         .sshAuthorizedKeys:
@@ -1501,11 +1727,11 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfig:
     .verbosity: {format: int32, type: integer}
     minProperties: 1
   .status:
-    .conditions: *id024
+    .conditions: *id026
     .dataSecretName: {maxLength: 253, minLength: 1, type: string}
     .deprecated:
       .v1beta1:
-        .conditions: *id034
+        .conditions: *id037
         .failureMessage: {maxLength: 10240, minLength: 1, type: string}
         .failureReason: {maxLength: 256, minLength: 1, type: string}
     .initialization:
@@ -1525,22 +1751,22 @@ io.x-k8s.cluster.bootstrap.v1beta2.KubeadmConfigTemplate:
         .labels:
           .*: {type: string}
         minProperties: 1
-      .spec: *id035
+      .spec: *id038
       minProperties: 1
     required: [template]
 io.x-k8s.cluster.bootstrap.v1beta2.NodeadmConfig:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id039
+  .spec: &id042
     .containerd:
       .baseRuntimeSpec: {x-kubernetes-preserve-unknown-fields: true}
       .config: {type: string}
-    .diskSetup: *id036
+    .diskSetup: *id039
     .featureGates:
       .*: {type: boolean}
     .files:
-      '[]': *id037
+      '[]': *id040
       maxItems: 200
     .kubelet:
       .config: {x-kubernetes-preserve-unknown-fields: true}
@@ -1560,10 +1786,10 @@ io.x-k8s.cluster.bootstrap.v1beta2.NodeadmConfig:
       '[]': {type: string}
       maxItems: 1000
     .users:
-      '[]': *id038
+      '[]': *id041
       maxItems: 100
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .dataSecretName: {type: string}
     .initialization:
       .dataSecretCreated: {type: boolean}
@@ -1580,7 +1806,7 @@ io.x-k8s.cluster.bootstrap.v1beta2.NodeadmConfigTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id039
+      .spec: *id042
     required: [template]
 io.x-k8s.cluster.clusterctl.v1alpha3.Provider: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.x-k8s.cluster.controlplane.v1beta1.KubeadmControlPlane: {type: object, x-kubernetes-preserve-unknown-fields: true}
@@ -1589,7 +1815,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id044
+  .spec: &id047
     .accessConfig:
       .authenticationMode:
         default: config_map
@@ -1637,7 +1863,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
         required: [name, version]
       maxItems: 50
     .associateOIDCProvider: {default: false, type: boolean}
-    .bastion: &id078
+    .bastion: &id081
       .allowedCIDRBlocks:
         '[]': {type: string}
       .ami: {type: string}
@@ -1648,6 +1874,12 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
     .controlPlaneEndpoint:
       .host: {maxLength: 512, type: string}
       .port: {format: int32, type: integer}
+    .controlPlaneScalingConfig:
+      .tier:
+        default: standard
+        enum: [standard, tier-xl, tier-2xl, tier-4xl, tier-8xl]
+        type: string
+      required: [tier]
     .eksClusterName: {maxLength: 100, type: string}
     .encryptionConfig:
       .provider: {type: string}
@@ -1675,7 +1907,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
           .username: {type: string}
           required: [groups, userarn, username]
         maxItems: 200
-    .identityRef: &id079
+    .identityRef: &id082
       .kind:
         enum: [AWSClusterControllerIdentity, AWSClusterRoleIdentity, AWSClusterStaticIdentity]
         type: string
@@ -1692,8 +1924,8 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
       .authenticator: {default: false, type: boolean}
       .controllerManager: {default: false, type: boolean}
       .scheduler: {default: false, type: boolean}
-    .network: &id080
-      .additionalControlPlaneIngressRules: &id040
+    .network: &id083
+      .additionalControlPlaneIngressRules: &id043
         '[]':
           .cidrBlocks:
             '[]': {type: string}
@@ -1713,7 +1945,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
               type: string
           .toPort: {format: int64, type: integer}
           required: [description, fromPort, protocol, toPort]
-      .additionalNodeIngressRules: *id040
+      .additionalNodeIngressRules: *id043
       .cni:
         .cniIngressRules:
           '[]':
@@ -1754,7 +1986,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
         .availabilityZoneUsageLimit: {default: 3, format: int32, minimum: 1.0, type: integer}
         .carrierGatewayId: {type: string, x-kubernetes-validations: '[{"message":"Carrier Gateway ID must start with ''cagw-''","rule":"self.startsWith(''cagw-'')"}]'}
         .cidrBlock: {type: string}
-        .elasticIpPool: &id088
+        .elasticIpPool: &id091
           .publicIpv4Pool: {maxLength: 30, type: string}
           .publicIpv4PoolFallbackOrder:
             enum: [amazon-pool, none]
@@ -1801,6 +2033,14 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
       .usernameClaim: {type: string}
       .usernamePrefix: {type: string}
     .partition: {type: string}
+    .podIdentityAssociations:
+      '[]':
+        .roleARN: {type: string}
+        .serviceAccountName: {type: string}
+        .serviceAccountNamespace: {default: default, type: string}
+        .targetRoleARN: {type: string}
+        required: [roleARN, serviceAccountName, serviceAccountNamespace]
+      maxItems: 200
     .region: {type: string}
     .restrictPrivateSubnets: {default: false, type: boolean}
     .roleAdditionalPolicies:
@@ -1822,7 +2062,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
     .vpcCni:
       .disable: {default: false, type: boolean}
       .env:
-        '[]': *id041
+        '[]': *id044
   .status:
     .addons:
       '[]':
@@ -1834,9 +2074,9 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
         .serviceAccountRoleARN: {type: string}
         .status: {type: string}
         .version: {type: string}
-    .bastion: &id082
-      .addresses: &id059
-        '[]': &id114
+    .bastion: &id085
+      .addresses: &id062
+        '[]': &id117
           .address: {maxLength: 256, minLength: 1, type: string}
           .type:
             enum: [Hostname, ExternalIP, InternalIP, ExternalDNS, InternalDNS]
@@ -1848,7 +2088,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
       .capacityReservationPreference:
         enum: ['', None, CapacityReservationsOnly, Open]
         type: string
-      .cpuOptions: &id087
+      .cpuOptions: &id090
         .confidentialCompute:
           enum: [Disabled, AMDEncryptedVirtualizationNestedPaging]
           type: string
@@ -1868,7 +2108,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
       .iamProfile: {type: string}
       .id: {type: string}
       .imageId: {type: string}
-      .instanceMetadataOptions: &id089
+      .instanceMetadataOptions: &id092
         .httpEndpoint:
           default: enabled
           enum: [enabled, disabled]
@@ -1894,8 +2134,8 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
       .networkInterfaceType: {type: string}
       .networkInterfaces:
         '[]': {type: string}
-      .nonRootVolumes: &id090
-        '[]': &id042
+      .nonRootVolumes: &id093
+        '[]': &id045
           .deviceName: {type: string}
           .encrypted: {type: boolean}
           .encryptionKey: {type: string}
@@ -1906,7 +2146,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
           required: [size]
       .placementGroupName: {type: string}
       .placementGroupPartition: {format: int64, maximum: 7.0, minimum: 1.0, type: integer}
-      .privateDnsName: &id091
+      .privateDnsName: &id094
         .enableResourceNameDnsAAAARecord: {type: boolean}
         .enableResourceNameDnsARecord: {type: boolean}
         .hostnameType:
@@ -1915,7 +2155,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
       .privateIp: {type: string}
       .publicIPOnLaunch: {type: boolean}
       .publicIp: {type: string}
-      .rootVolume: *id042
+      .rootVolume: *id045
       .securityGroupIds:
         '[]': {type: string}
       .spotMarketOptions:
@@ -1930,7 +2170,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
       .volumeIDs:
         '[]': {type: string}
       required: [id]
-    .conditions: *id034
+    .conditions: *id037
     .externalManagedControlPlane: {default: true, type: boolean}
     .failureDomains:
       .*:
@@ -1938,8 +2178,8 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
           .*: {type: string}
         .controlPlane: {type: boolean}
     .initialized: {type: boolean}
-    .networkStatus: &id083
-      .apiServerElb: &id043
+    .networkStatus: &id086
+      .apiServerElb: &id046
         .arn: {type: string}
         .attributes:
           .crossZoneLoadBalancing: {type: boolean}
@@ -2001,11 +2241,11 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlane:
           .*: {type: string}
       .natGatewaysIPs:
         '[]': {type: string}
-      .secondaryAPIServerELB: *id043
+      .secondaryAPIServerELB: *id046
       .securityGroups:
         .*:
           .id: {type: string}
-          .ingressRule: *id040
+          .ingressRule: *id043
           .name: {type: string}
           .tags:
             .*: {type: string}
@@ -2028,7 +2268,7 @@ io.x-k8s.cluster.controlplane.v1beta2.AWSManagedControlPlaneTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id044
+      .spec: *id047
       required: [spec]
     required: [template]
 io.x-k8s.cluster.controlplane.v1beta2.KubeadmControlPlane:
@@ -2036,7 +2276,7 @@ io.x-k8s.cluster.controlplane.v1beta2.KubeadmControlPlane:
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .kubeadmConfigSpec: *id035
+    .kubeadmConfigSpec: *id038
     .machineNaming:
       .template: {maxLength: 256, minLength: 1, type: string}
       minProperties: 1
@@ -2048,19 +2288,19 @@ io.x-k8s.cluster.controlplane.v1beta2.KubeadmControlPlane:
           .*: {type: string}
         minProperties: 1
       .spec:
-        .deletion: &id045
+        .deletion: &id048
           .nodeDeletionTimeoutSeconds: {format: int32, minimum: 0.0, type: integer}
           .nodeDrainTimeoutSeconds: {format: int32, minimum: 0.0, type: integer}
           .nodeVolumeDetachTimeoutSeconds: {format: int32, minimum: 0.0, type: integer}
           minProperties: 1
-        .infrastructureRef: &id108
+        .infrastructureRef: &id111
           .apiGroup: {maxLength: 253, minLength: 1, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$', type: string}
           .kind: {maxLength: 63, minLength: 1, pattern: '^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$', type: string}
           .name: {maxLength: 253, minLength: 1, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$', type: string}
           required: [apiGroup, kind, name]
-        .readinessGates: &id124
+        .readinessGates: &id127
           '[]':
-            .conditionType: &id125 {maxLength: 316, minLength: 1, pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$',
+            .conditionType: &id128 {maxLength: 316, minLength: 1, pattern: '^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$',
               type: string}
             .polarity:
               enum: [Positive, Negative]
@@ -2070,7 +2310,7 @@ io.x-k8s.cluster.controlplane.v1beta2.KubeadmControlPlane:
           minItems: 1
           x-kubernetes-list-map-keys: '["conditionType"]'
           x-kubernetes-list-type: map
-        .taints: &id046
+        .taints: &id049
           '[]':
             .effect:
               enum: [NoSchedule, PreferNoSchedule, NoExecute]
@@ -2088,13 +2328,13 @@ io.x-k8s.cluster.controlplane.v1beta2.KubeadmControlPlane:
           x-kubernetes-list-type: map
         required: [infrastructureRef]
       required: [spec]
-    .remediation: &id047
+    .remediation: &id050
       .maxRetry: {format: int32, type: integer}
       .minHealthyPeriodSeconds: {format: int32, minimum: 0.0, type: integer}
       .retryPeriodSeconds: {format: int32, minimum: 0.0, type: integer}
       minProperties: 1
     .replicas: {format: int32, type: integer}
-    .rollout: &id048
+    .rollout: &id051
       .after: {format: date-time, type: string}
       .before:
         .certificatesExpiryDays: {format: int32, minimum: 7.0, type: integer}
@@ -2113,10 +2353,10 @@ io.x-k8s.cluster.controlplane.v1beta2.KubeadmControlPlane:
     required: [machineTemplate, version]
   .status:
     .availableReplicas: {format: int32, type: integer}
-    .conditions: *id024
+    .conditions: *id026
     .deprecated:
       .v1beta1:
-        .conditions: *id034
+        .conditions: *id037
         .failureMessage: {maxLength: 10240, minLength: 1, type: string}
         .failureReason: {type: string}
         .readyReplicas: {format: int32, type: integer}
@@ -2136,8 +2376,8 @@ io.x-k8s.cluster.controlplane.v1beta2.KubeadmControlPlane:
     .selector: {maxLength: 4096, minLength: 1, type: string}
     .upToDateReplicas: {format: int32, type: integer}
     .version: {maxLength: 256, minLength: 1, type: string}
-    .versions: &id140
-      '[]': &id131
+    .versions: &id145
+      '[]': &id134
         .replicas: {format: int32, minimum: 1.0, type: integer}
         .version: {maxLength: 256, minLength: 1, type: string}
         required: [version]
@@ -2160,7 +2400,7 @@ io.x-k8s.cluster.controlplane.v1beta2.KubeadmControlPlaneTemplate:
           .*: {type: string}
         minProperties: 1
       .spec:
-        .kubeadmConfigSpec: *id035
+        .kubeadmConfigSpec: *id038
         .machineNaming:
           .template: {maxLength: 256, minLength: 1, type: string}
           minProperties: 1
@@ -2172,12 +2412,12 @@ io.x-k8s.cluster.controlplane.v1beta2.KubeadmControlPlaneTemplate:
               .*: {type: string}
             minProperties: 1
           .spec:
-            .deletion: *id045
-            .taints: *id046
+            .deletion: *id048
+            .taints: *id049
             minProperties: 1
           minProperties: 1
-        .remediation: *id047
-        .rollout: *id048
+        .remediation: *id050
+        .rollout: *id051
         minProperties: 1
       minProperties: 1
     required: [template]
@@ -2192,7 +2432,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureASOManagedCluster:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id049
+  .spec: &id052
     .controlPlaneEndpoint:
       .host: {type: string}
       .port: {format: int32, type: integer}
@@ -2200,9 +2440,9 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureASOManagedCluster:
       '[]': {x-kubernetes-preserve-unknown-fields: true}
       maxItems: 64
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .ready: {type: boolean}
-    .resources: &id050
+    .resources: &id053
       '[]':
         .ready: {type: boolean}
         .resource:
@@ -2221,7 +2461,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureASOManagedClusterTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id049
+      .spec: *id052
     required: [template]
 io.x-k8s.cluster.infrastructure.v1beta1.AzureASOManagedControlPlane:
   .apiVersion: {type: string}
@@ -2233,7 +2473,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureASOManagedControlPlane:
       maxItems: 64
     .version: {type: string}
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .controlPlaneEndpoint:
       .host: {type: string}
       .port: {format: int32, type: integer}
@@ -2242,7 +2482,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureASOManagedControlPlane:
     .observedGeneration: {format: int64, type: integer}
     .oidcIssuerURL: {type: string}
     .ready: {type: boolean}
-    .resources: *id050
+    .resources: *id053
     .version: {type: string}
 io.x-k8s.cluster.infrastructure.v1beta1.AzureASOManagedControlPlaneTemplate:
   .apiVersion: {type: string}
@@ -2272,10 +2512,10 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureASOManagedMachinePool:
       '[]': {x-kubernetes-preserve-unknown-fields: true}
       maxItems: 64
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .ready: {type: boolean}
     .replicas: {format: int32, type: integer}
-    .resources: *id050
+    .resources: *id053
 io.x-k8s.cluster.infrastructure.v1beta1.AzureASOManagedMachinePoolTemplate:
   .apiVersion: {type: string}
   .kind: {type: string}
@@ -2298,7 +2538,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id057
+  .spec: &id060
     .additionalTags:
       .*: {type: string}
     .armEndpoint: {type: string}
@@ -2309,7 +2549,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
       .azureBastion:
         .enableTunneling: {type: boolean}
         .name: {type: string}
-        .publicIP: &id051
+        .publicIP: &id054
           .dnsName: {type: string}
           .ipTags:
             '[]':
@@ -2321,19 +2561,19 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
         .sku:
           enum: [Basic, Standard]
           type: string
-        .subnet: &id054
+        .subnet: &id057
           .cidrBlocks:
             '[]': {type: string}
           .id: {type: string}
           .name: {type: string}
           .natGateway:
             .id: {type: string}
-            .ip: *id051
+            .ip: *id054
             .name: {type: string}
             .zones:
               '[]': {type: string}
           .privateEndpoints:
-            '[]': &id070
+            '[]': &id073
               .applicationSecurityGroups:
                 '[]': {type: string}
               .customNetworkInterfaceName: {type: string}
@@ -2400,8 +2640,8 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
       .backOffs:
         .cloudProviderBackoff: {type: boolean}
         .cloudProviderBackoffDuration: {format: int32, type: integer}
-        .cloudProviderBackoffExponent: *id052
-        .cloudProviderBackoffJitter: *id052
+        .cloudProviderBackoffExponent: *id055
+        .cloudProviderBackoffJitter: *id055
         .cloudProviderBackoffRetries: {format: int32, type: integer}
       .rateLimits:
         '[]':
@@ -2409,8 +2649,8 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
             .cloudProviderRateLimit: {type: boolean}
             .cloudProviderRateLimitBucket: {format: int32, type: integer}
             .cloudProviderRateLimitBucketWrite: {format: int32, type: integer}
-            .cloudProviderRateLimitQPS: *id052
-            .cloudProviderRateLimitQPSWrite: *id052
+            .cloudProviderRateLimitQPS: *id055
+            .cloudProviderRateLimitQPSWrite: *id055
           .name:
             enum: [defaultRateLimit, routeRateLimit, subnetsRateLimit, interfaceRateLimit, routeTableRateLimit, loadBalancerRateLimit, publicIPAddressRateLimit, securityGroupRateLimit,
               virtualMachineRateLimit, storageAccountRateLimit, diskRateLimit, snapshotRateLimit, virtualMachineScaleSetRateLimit, virtualMachineSizesRateLimit, availabilitySetRateLimit]
@@ -2431,7 +2671,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
         .attributes:
           .*: {type: string}
         .controlPlane: {type: boolean}
-    .identityRef: &id069
+    .identityRef: &id072
       .apiVersion: {type: string}
       .fieldPath: {type: string}
       .kind: {type: string}
@@ -2448,7 +2688,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
           required: [name, port]
         x-kubernetes-list-map-keys: '["name"]'
         x-kubernetes-list-type: map
-      .apiServerLB: &id053
+      .apiServerLB: &id056
         .availabilityZones:
           '[]': {type: string}
         .backendPool:
@@ -2457,7 +2697,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
           '[]':
             .name: {type: string}
             .privateIP: {type: string}
-            .publicIP: *id051
+            .publicIP: *id054
             required: [name]
           x-kubernetes-list-map-keys: '["name"]'
           x-kubernetes-list-type: map
@@ -2467,15 +2707,15 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
         .name: {type: string}
         .sku: {type: string}
         .type: {type: string}
-      .controlPlaneOutboundLB: *id053
-      .nodeOutboundLB: *id053
+      .controlPlaneOutboundLB: *id056
+      .nodeOutboundLB: *id056
       .privateDNSZone:
         enum: [System, None]
         type: string
       .privateDNSZoneName: {type: string}
       .privateDNSZoneResourceGroup: {type: string}
       .subnets:
-        '[]': *id054
+        '[]': *id057
         x-kubernetes-list-map-keys: '["name"]'
         x-kubernetes-list-type: map
       .vnet:
@@ -2485,14 +2725,14 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
         .name: {type: string}
         .peerings:
           '[]':
-            .forwardPeeringProperties: &id055
+            .forwardPeeringProperties: &id058
               .allowForwardedTraffic: {type: boolean}
               .allowGatewayTransit: {type: boolean}
               .allowVirtualNetworkAccess: {type: boolean}
               .useRemoteGateways: {type: boolean}
             .remoteVnetName: {type: string}
             .resourceGroup: {type: string}
-            .reversePeeringProperties: *id055
+            .reversePeeringProperties: *id058
             required: [remoteVnetName]
         .resourceGroup: {type: string}
         .tags:
@@ -2500,13 +2740,13 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureCluster:
     .resourceGroup: {type: string}
     .subscriptionID: {type: string}
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .failureDomains:
       .*:
         .attributes:
           .*: {type: string}
         .controlPlane: {type: boolean}
-    .longRunningOperationStates: &id060
+    .longRunningOperationStates: &id063
       '[]':
         .data: {type: string}
         .name: {type: string}
@@ -2520,11 +2760,11 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureClusterIdentity:
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .allowedNamespaces: &id084
+    .allowedNamespaces: &id087
       .list:
         '[]': {type: string}
         nullable: true
-      .selector: *id025
+      .selector: *id027
       nullable: true
     .certPath: {type: string}
     .clientID: {type: string}
@@ -2541,7 +2781,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureClusterIdentity:
       type: string
     .userAssignedIdentityCredentialsPath: {type: string}
     required: [tenantID, type]
-  .status: *id056
+  .status: *id059
 io.x-k8s.cluster.infrastructure.v1beta1.AzureClusterTemplate:
   .apiVersion: {type: string}
   .kind: {type: string}
@@ -2553,14 +2793,14 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureClusterTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id057
+      .spec: *id060
       required: [spec]
     required: [template]
 io.x-k8s.cluster.infrastructure.v1beta1.AzureMachine:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id068
+  .spec: &id071
     .acceleratedNetworking: {type: boolean}
     .additionalCapabilities:
       .ultraSSDEnabled: {type: boolean}
@@ -2569,13 +2809,13 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachine:
     .allocatePublicIP: {type: boolean}
     .capacityReservationGroupID: {type: string}
     .dataDisks:
-      '[]': &id061
+      '[]': &id064
         .cachingType:
           enum: [None, ReadOnly, ReadWrite]
           type: string
         .diskSizeGB: {format: int32, type: integer}
         .lun: {format: int32, type: integer}
-        .managedDisk: &id058
+        .managedDisk: &id061
           .diskEncryptionSet:
             .id: {type: string}
           .securityProfile:
@@ -2589,7 +2829,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachine:
         required: [diskSizeGB, nameSuffix]
       x-kubernetes-list-map-keys: '["nameSuffix"]'
       x-kubernetes-list-type: map
-    .diagnostics: &id062
+    .diagnostics: &id065
       .boot:
         .storageAccountType:
           enum: [Managed, UserManaged, Disabled]
@@ -2607,7 +2847,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachine:
     .identity:
       enum: [None, SystemAssigned, UserAssigned]
       type: string
-    .image: &id063
+    .image: &id066
       .computeGallery:
         .gallery: {minLength: 1, type: string}
         .name: {minLength: 1, type: string}
@@ -2643,7 +2883,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachine:
         .acceleratedNetworking: {type: boolean}
         .privateIPConfigs: {format: int32, type: integer}
         .subnetName: {type: string}
-    .osDisk: &id064
+    .osDisk: &id067
       .cachingType:
         enum: [None, ReadOnly, ReadWrite]
         type: string
@@ -2656,12 +2896,12 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachine:
           type: string
         required: [option]
       .diskSizeGB: {format: int32, type: integer}
-      .managedDisk: *id058
+      .managedDisk: *id061
       .osType: {default: Linux, type: string}
       required: [osType]
     .providerID: {type: string}
     .roleAssignmentName: {type: string}
-    .securityProfile: &id065
+    .securityProfile: &id068
       .encryptionAtHost: {type: boolean}
       .securityType:
         enum: [ConfidentialVM, TrustedLaunch]
@@ -2669,11 +2909,11 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachine:
       .uefiSettings:
         .secureBootEnabled: {type: boolean}
         .vTpmEnabled: {type: boolean}
-    .spotVMOptions: &id066
+    .spotVMOptions: &id069
       .evictionPolicy:
         enum: [Deallocate, Delete]
         type: string
-      .maxPrice: *id052
+      .maxPrice: *id055
     .sshPublicKey: {type: string}
     .subnetName: {type: string}
     .systemAssignedIdentityRole:
@@ -2698,18 +2938,18 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachine:
     .vmSize: {type: string}
     required: [osDisk, vmSize]
   .status:
-    .addresses: *id059
-    .conditions: *id034
+    .addresses: *id062
+    .conditions: *id037
     .failureMessage: {type: string}
     .failureReason: {type: string}
-    .longRunningOperationStates: *id060
+    .longRunningOperationStates: *id063
     .ready: {type: boolean}
     .vmState: {type: string}
 io.x-k8s.cluster.infrastructure.v1beta1.AzureMachinePool:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id067
+  .spec: &id070
     .additionalTags:
       .*: {type: string}
     .identity:
@@ -2743,18 +2983,18 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachinePool:
       .additionalCapabilities:
         .ultraSSDEnabled: {type: boolean}
       .dataDisks:
-        '[]': *id061
-      .diagnostics: *id062
+        '[]': *id064
+      .diagnostics: *id065
       .disableVMBootstrapExtension: {type: boolean}
-      .image: *id063
+      .image: *id066
       .networkInterfaces:
         '[]':
           .acceleratedNetworking: {type: boolean}
           .privateIPConfigs: {format: int32, type: integer}
           .subnetName: {type: string}
-      .osDisk: *id064
-      .securityProfile: *id065
-      .spotVMOptions: *id066
+      .osDisk: *id067
+      .securityProfile: *id068
+      .spotVMOptions: *id069
       .sshPublicKey: {type: string}
       .subnetName: {type: string}
       .terminateNotificationTimeout: {format: int32, maximum: 15.0, minimum: 5.0, type: integer}
@@ -2767,7 +3007,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachinePool:
     .zoneBalance: {type: boolean}
     required: [location, template]
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .instances:
       '[]':
         .instanceID: {type: string}
@@ -2806,7 +3046,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachinePoolTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id067
+      .spec: *id070
       required: [spec]
     required: [template]
   required: [spec]
@@ -2821,12 +3061,12 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureMachineTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id068
+      .spec: *id071
       required: [spec]
     required: [template]
   .status:
-    .capacity: &id077
-      .*: *id052
+    .capacity: &id080
+      .*: *id055
     .nodeInfo:
       .architecture:
         enum: [amd64, arm64]
@@ -2842,8 +3082,8 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedCluster:
     .controlPlaneEndpoint:
       .host: {type: string}
       .port: {format: int32, type: integer}
-  .status: &id086
-    .conditions: *id034
+  .status: &id089
+    .conditions: *id037
     .ready: {type: boolean}
 io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedClusterTemplate:
   .apiVersion: {type: string}
@@ -2867,7 +3107,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedControlPlane:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id071
+  .spec: &id074
     .aadProfile:
       .adminGroupObjectIDs:
         '[]': {type: string}
@@ -2966,7 +3206,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedControlPlane:
         enum: [SystemAssigned, UserAssigned]
         type: string
       .userAssignedIdentityResourceID: {type: string}
-    .identityRef: *id069
+    .identityRef: *id072
     .kubeletUserAssignedIdentity: {type: string}
     .loadBalancerProfile:
       .allocatedOutboundPorts: {format: int32, maximum: 64000.0, minimum: 0.0, type: integer}
@@ -3042,7 +3282,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedControlPlane:
         .cidrBlock: {type: string}
         .name: {type: string}
         .privateEndpoints:
-          '[]': *id070
+          '[]': *id073
         .serviceEndpoints:
           '[]':
             .locations:
@@ -3052,9 +3292,9 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedControlPlane:
     required: [identityRef, location, version]
   .status:
     .autoUpgradeVersion: {type: string}
-    .conditions: *id034
+    .conditions: *id037
     .initialized: {type: boolean}
-    .longRunningOperationStates: *id060
+    .longRunningOperationStates: *id063
     .oidcIssuerProfile:
       .issuerURL: {type: string}
     .ready: {type: boolean}
@@ -3071,7 +3311,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedControlPlaneTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id071
+      .spec: *id074
       required: [spec]
     required: [template]
   required: [spec]
@@ -3079,7 +3319,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedMachinePool:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id072
+  .spec: &id075
     .additionalTags:
       .*: {type: string}
     .asoManagedClustersAgentPoolPatches:
@@ -3177,7 +3417,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedMachinePool:
       .maxSize: {format: int32, minimum: 0.0, type: integer}
       .minSize: {format: int32, minimum: 0.0, type: integer}
     .sku: {type: string}
-    .spotMaxPrice: *id052
+    .spotMaxPrice: *id055
     .subnetName: {pattern: '^[a-zA-Z0-9][a-zA-Z0-9._-]{0,78}[a-zA-Z0-9]$', type: string}
     .taints:
       '[]':
@@ -3189,10 +3429,10 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedMachinePool:
         required: [effect, key, value]
     required: [mode, sku]
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .errorMessage: {type: string}
     .errorReason: {type: string}
-    .longRunningOperationStates: *id060
+    .longRunningOperationStates: *id063
     .ready: {type: boolean}
     .replicas: {format: int32, type: integer}
   required: [spec]
@@ -3207,7 +3447,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.AzureManagedMachinePoolTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id072
+      .spec: *id075
       required: [spec]
     required: [template]
   required: [spec]
@@ -3215,7 +3455,7 @@ io.x-k8s.cluster.infrastructure.v1beta1.MaasCluster:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id074
+  .spec: &id077
     .controlPlaneEndpoint:
       .host: {maxLength: 512, type: string}
       .port: {format: int32, type: integer}
@@ -3237,12 +3477,12 @@ io.x-k8s.cluster.infrastructure.v1beta1.MaasCluster:
       .zone: {type: string}
     required: [dnsDomain]
   .status:
-    .conditions: &id075
-      '[]': *id073
+    .conditions: &id078
+      '[]': *id076
       x-kubernetes-list-map-keys: '["type"]'
       x-kubernetes-list-type: map
     .failureDomains:
-      '[]': &id097
+      '[]': &id100
         .attributes:
           .*: {type: string}
         .controlPlane: {type: boolean}
@@ -3265,14 +3505,14 @@ io.x-k8s.cluster.infrastructure.v1beta1.MaasClusterTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id074
+      .spec: *id077
       required: [spec]
     required: [template]
 io.x-k8s.cluster.infrastructure.v1beta1.MaasMachine:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id076
+  .spec: &id079
     .deployInMemory: {default: false, type: boolean}
     .failureDomain: {type: string}
     .image: {minLength: 1, type: string}
@@ -3302,8 +3542,8 @@ io.x-k8s.cluster.infrastructure.v1beta1.MaasMachine:
       '[]': {type: string}
     required: [image, minCPU, minMemory]
   .status:
-    .addresses: *id059
-    .conditions: *id075
+    .addresses: *id062
+    .conditions: *id078
     .dnsAttached: {type: boolean}
     .failureMessage: {type: string}
     .failureReason: {type: string}
@@ -3325,11 +3565,11 @@ io.x-k8s.cluster.infrastructure.v1beta1.MaasMachineTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id076
+      .spec: *id079
       required: [spec]
     required: [template]
-  .status: &id103
-    .capacity: *id077
+  .status: &id106
+    .capacity: *id080
 io.x-k8s.cluster.infrastructure.v1beta1.VSphereCluster: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.x-k8s.cluster.infrastructure.v1beta1.VSphereClusterIdentity: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.x-k8s.cluster.infrastructure.v1beta1.VSphereClusterTemplate: {type: object, x-kubernetes-preserve-unknown-fields: true}
@@ -3342,14 +3582,14 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSCluster:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id085
+  .spec: &id088
     .additionalTags:
       .*: {type: string}
-    .bastion: *id078
+    .bastion: *id081
     .controlPlaneEndpoint:
       .host: {maxLength: 512, type: string}
       .port: {format: int32, type: integer}
-    .controlPlaneLoadBalancer: &id081
+    .controlPlaneLoadBalancer: &id084
       .additionalListeners:
         '[]':
           .healthCheck:
@@ -3388,7 +3628,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSCluster:
       .healthCheckProtocol:
         enum: [TCP, SSL, HTTP, HTTPS, TLS, UDP]
         type: string
-      .ingressRules: *id040
+      .ingressRules: *id043
       .loadBalancerType:
         default: classic
         enum: [classic, elb, alb, nlb, disabled]
@@ -3404,11 +3644,11 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSCluster:
       .targetGroupIPType:
         enum: [ipv4, ipv6]
         type: string
-    .identityRef: *id079
+    .identityRef: *id082
     .imageLookupBaseOS: {type: string}
     .imageLookupFormat: {type: string}
     .imageLookupOrg: {type: string}
-    .network: *id080
+    .network: *id083
     .partition: {type: string}
     .region: {type: string}
     .s3Bucket:
@@ -3419,17 +3659,17 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSCluster:
         '[]': {type: string}
       .presignedURLDuration: {format: duration, type: string}
       required: [name]
-    .secondaryControlPlaneLoadBalancer: *id081
+    .secondaryControlPlaneLoadBalancer: *id084
     .sshKeyName: {type: string}
   .status:
-    .bastion: *id082
-    .conditions: *id034
+    .bastion: *id085
+    .conditions: *id037
     .failureDomains:
       .*:
         .attributes:
           .*: {type: string}
         .controlPlane: {type: boolean}
-    .networkStatus: *id083
+    .networkStatus: *id086
     .ready: {default: false, type: boolean}
     required: [ready]
 io.x-k8s.cluster.infrastructure.v1beta2.AWSClusterControllerIdentity:
@@ -3437,13 +3677,13 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSClusterControllerIdentity:
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .allowedNamespaces: *id084
+    .allowedNamespaces: *id087
 io.x-k8s.cluster.infrastructure.v1beta2.AWSClusterRoleIdentity:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .allowedNamespaces: *id084
+    .allowedNamespaces: *id087
     .durationSeconds: {format: int32, maximum: 43200.0, minimum: 900.0, type: integer}
     .externalID: {type: string}
     .inlinePolicy: {type: string}
@@ -3451,14 +3691,14 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSClusterRoleIdentity:
       '[]': {type: string}
     .roleARN: {type: string}
     .sessionName: {type: string}
-    .sourceIdentityRef: *id079
+    .sourceIdentityRef: *id082
     required: [roleARN]
 io.x-k8s.cluster.infrastructure.v1beta2.AWSClusterStaticIdentity:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .allowedNamespaces: *id084
+    .allowedNamespaces: *id087
     .secretRef: {type: string}
     required: [secretRef]
 io.x-k8s.cluster.infrastructure.v1beta2.AWSClusterTemplate:
@@ -3472,7 +3712,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSClusterTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id085
+      .spec: *id088
       required: [spec]
     required: [template]
 io.x-k8s.cluster.infrastructure.v1beta2.AWSFargateProfile:
@@ -3495,12 +3735,12 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSFargateProfile:
       '[]': {type: string}
       maxItems: 100
     required: [clusterName]
-  .status: *id086
+  .status: *id089
 io.x-k8s.cluster.infrastructure.v1beta2.AWSMachine:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id095
+  .spec: &id098
     .additionalSecurityGroups:
       '[]':
         .filters:
@@ -3512,7 +3752,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachine:
         .id: {type: string}
     .additionalTags:
       .*: {type: string}
-    .ami: &id092
+    .ami: &id095
       .eksLookupType:
         enum: [AmazonLinux, AmazonLinuxGPU, AmazonLinux2023, AmazonLinux2023GPU]
         type: string
@@ -3531,18 +3771,18 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachine:
       .secureSecretsBackend:
         enum: [secrets-manager, ssm-parameter-store]
         type: string
-    .cpuOptions: *id087
+    .cpuOptions: *id090
     .dynamicHostAllocation:
       .tags:
         .*: {type: string}
-    .elasticIpPool: *id088
+    .elasticIpPool: *id091
     .hostAffinity:
       default: default
       enum: [default, host]
       type: string
     .hostID: {maxLength: 19, pattern: '^h-[0-9a-f]{17}$', type: string}
     .iamInstanceProfile: {type: string}
-    .ignition: &id093
+    .ignition: &id096
       .proxy:
         .httpProxy: {type: string}
         .httpsProxy: {type: string}
@@ -3564,7 +3804,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachine:
     .imageLookupFormat: {type: string}
     .imageLookupOrg: {type: string}
     .instanceID: {type: string}
-    .instanceMetadataOptions: *id089
+    .instanceMetadataOptions: *id092
     .instanceType: {minLength: 2, type: string}
     .marketType:
       enum: [OnDemand, Spot, CapacityBlock]
@@ -3575,13 +3815,13 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachine:
     .networkInterfaces:
       '[]': {type: string}
       maxItems: 2
-    .nonRootVolumes: *id090
+    .nonRootVolumes: *id093
     .placementGroupName: {type: string}
     .placementGroupPartition: {format: int64, maximum: 7.0, minimum: 1.0, type: integer}
-    .privateDnsName: *id091
+    .privateDnsName: *id094
     .providerID: {type: string}
     .publicIP: {type: boolean}
-    .rootVolume: *id042
+    .rootVolume: *id045
     .securityGroupOverrides:
       .*: {type: string}
     .spotMarketOptions:
@@ -3604,8 +3844,8 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachine:
       || self.marketType != ''Spot''"},{"message":"capacityReservationId cannot be set when spotMarketOptions is specified","rule":"!has(self.capacityReservationId)
       || !has(self.spotMarketOptions)"}]'
   .status:
-    .addresses: *id059
-    .conditions: *id034
+    .addresses: *id062
+    .conditions: *id037
     .dedicatedHost:
       .id: {type: string}
     .failureMessage: {type: string}
@@ -3617,7 +3857,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachinePool:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id094
+  .spec: &id097
     .additionalTags:
       .*: {type: string}
     .availabilityZoneSubnetType:
@@ -3626,7 +3866,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachinePool:
     .availabilityZones:
       '[]': {type: string}
       maxItems: 100
-    .awsLaunchTemplate: &id096
+    .awsLaunchTemplate: &id099
       .additionalSecurityGroups:
         '[]':
           .filters:
@@ -3636,17 +3876,17 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachinePool:
                 '[]': {type: string}
               required: [name, values]
           .id: {type: string}
-      .ami: *id092
+      .ami: *id095
       .iamInstanceProfile: {type: string}
       .imageLookupBaseOS: {type: string}
       .imageLookupFormat: {type: string}
       .imageLookupOrg: {type: string}
-      .instanceMetadataOptions: *id089
+      .instanceMetadataOptions: *id092
       .instanceType: {minLength: 2, type: string}
       .name: {type: string}
-      .nonRootVolumes: *id090
-      .privateDnsName: *id091
-      .rootVolume: *id042
+      .nonRootVolumes: *id093
+      .privateDnsName: *id094
+      .rootVolume: *id045
       .spotMarketOptions:
         .maxPrice: {type: string}
       .sshKeyName: {type: string}
@@ -3654,7 +3894,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachinePool:
     .capacityRebalance: {type: boolean}
     .defaultCoolDown: {format: duration, type: string}
     .defaultInstanceWarmup: {format: duration, type: string}
-    .ignition: *id093
+    .ignition: *id096
     .lifecycleHooks:
       '[]':
         .defaultResult:
@@ -3710,7 +3950,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachinePool:
       maxItems: 100
     required: [awsLaunchTemplate]
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .instances:
       '[]':
         .instanceID: {type: string}
@@ -3731,7 +3971,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachinePoolTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id094
+      .spec: *id097
       required: [spec]
     required: [template]
   required: [spec]
@@ -3746,12 +3986,12 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSMachineTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id095
+      .spec: *id098
       required: [spec]
     required: [template]
   .status:
-    .capacity: *id077
-    .conditions: *id034
+    .capacity: *id080
+    .conditions: *id037
     .nodeInfo:
       .architecture:
         enum: [amd64, arm64]
@@ -3768,7 +4008,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSManagedCluster:
       .host: {maxLength: 512, type: string}
       .port: {format: int32, type: integer}
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .failureDomains:
       .*:
         .attributes:
@@ -3810,7 +4050,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSManagedMachinePool:
     .availabilityZones:
       '[]': {type: string}
       maxItems: 100
-    .awsLaunchTemplate: *id096
+    .awsLaunchTemplate: *id099
     .capacityType:
       default: onDemand
       enum: [onDemand, spot]
@@ -3853,7 +4093,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.AWSManagedMachinePool:
       .maxUnavailable: {format: int32, maximum: 100.0, minimum: 1.0, type: integer}
       .maxUnavailablePercentage: {format: int32, maximum: 100.0, minimum: 1.0, type: integer}
   .status:
-    .conditions: *id034
+    .conditions: *id037
     .launchTemplateID: {type: string}
     .launchTemplateVersion: {type: string}
     .ready: {type: boolean}
@@ -3862,11 +4102,11 @@ io.x-k8s.cluster.infrastructure.v1beta2.DevCluster:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id099
+  .spec: &id102
     .backend:
       .docker:
-        .failureDomains: &id105
-          '[]': *id097
+        .failureDomains: &id108
+          '[]': *id100
           maxItems: 100
           minItems: 1
           x-kubernetes-list-map-keys: '["name"]'
@@ -3877,20 +4117,20 @@ io.x-k8s.cluster.infrastructure.v1beta2.DevCluster:
           .imageRepository: {type: string}
           .imageTag: {type: string}
       .inMemory: {type: object}
-    .controlPlaneEndpoint: &id098
+    .controlPlaneEndpoint: &id101
       .host: {maxLength: 512, minLength: 1, type: string}
       .port: {format: int32, maximum: 65535.0, minimum: 1.0, type: integer}
       minProperties: 1
     required: [backend]
   .status:
-    .conditions: *id075
+    .conditions: *id078
     .failureDomains:
-      '[]': *id097
+      '[]': *id100
       x-kubernetes-list-map-keys: '["name"]'
       x-kubernetes-list-type: map
     .initialization:
       .provisioned: {type: boolean}
-    .publishedEndpoint: *id098
+    .publishedEndpoint: *id101
   required: [spec]
 io.x-k8s.cluster.infrastructure.v1beta2.DevClusterTemplate:
   .apiVersion: {type: string}
@@ -3903,7 +4143,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.DevClusterTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id099
+      .spec: *id102
       required: [spec]
     required: [template]
   required: [spec]
@@ -3911,7 +4151,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.DevMachine:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id102
+  .spec: &id105
     .backend:
       .docker:
         .bootstrapTimeout: {format: duration, type: string}
@@ -3925,19 +4165,19 @@ io.x-k8s.cluster.infrastructure.v1beta2.DevMachine:
         .preLoadImages:
           '[]': {type: string}
       .inMemory:
-        .apiServer: &id100
+        .apiServer: &id103
           .provisioning:
             .startupDuration: {format: duration, type: string}
             .startupJitter: {type: string}
             required: [startupDuration]
-        .etcd: *id100
-        .node: *id100
-        .vm: *id100
+        .etcd: *id103
+        .node: *id103
+        .vm: *id103
     .providerID: {maxLength: 512, minLength: 1, type: string}
     required: [backend]
   .status:
-    .addresses: *id059
-    .conditions: *id075
+    .addresses: *id062
+    .conditions: *id078
     .failureDomain: {maxLength: 256, minLength: 1, type: string}
     .initialization:
       .provisioned: {type: boolean}
@@ -3946,7 +4186,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.DevMachinePool:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id101
+  .spec: &id104
     .backend:
       .docker:
         .customImage: {type: string}
@@ -3963,7 +4203,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.DevMachinePool:
       '[]': {type: string}
       maxItems: 10000
   .status:
-    .conditions: *id075
+    .conditions: *id078
     .ready: {type: boolean}
     .replicas: {format: int32, type: integer}
 io.x-k8s.cluster.infrastructure.v1beta2.DevMachinePoolTemplate:
@@ -3977,7 +4217,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.DevMachinePoolTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id101
+      .spec: *id104
       required: [spec]
     required: [template]
   required: [spec]
@@ -3992,16 +4232,16 @@ io.x-k8s.cluster.infrastructure.v1beta2.DevMachineTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id102
+      .spec: *id105
       required: [spec]
     required: [template]
-  .status: *id103
+  .status: *id106
   required: [spec]
 io.x-k8s.cluster.infrastructure.v1beta2.VSphereCluster:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id106
+  .spec: &id109
     .clusterModules:
       '[]':
         .controlPlane: {type: boolean}
@@ -4009,9 +4249,9 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereCluster:
         .targetObjectName: {maxLength: 253, minLength: 1, type: string}
         required: [controlPlane, moduleUUID, targetObjectName]
       maxItems: 512
-    .controlPlaneEndpoint: *id098
+    .controlPlaneEndpoint: *id101
     .disableClusterModule: {type: boolean}
-    .failureDomainSelector: *id025
+    .failureDomainSelector: *id027
     .identityRef:
       .kind:
         enum: [VSphereClusterIdentity, Secret]
@@ -4022,9 +4262,9 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereCluster:
     .thumbprint: {maxLength: 1024, type: string}
     required: [server]
   .status:
-    .conditions: *id024
-    .deprecated: *id104
-    .failureDomains: *id105
+    .conditions: *id026
+    .deprecated: *id107
+    .failureDomains: *id108
     .initialization:
       .provisioned: {type: boolean}
       minProperties: 1
@@ -4037,12 +4277,12 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereClusterIdentity:
   .metadata: {type: ObjectMeta}
   .spec:
     .allowedNamespaces:
-      .selector: *id025
+      .selector: *id027
     .secretName: {maxLength: 253, minLength: 1, type: string}
     required: [secretName]
-  .status: &id107
-    .conditions: *id024
-    .deprecated: *id104
+  .status: &id110
+    .conditions: *id026
+    .deprecated: *id107
     .ready: {type: boolean}
     minProperties: 1
   required: [spec]
@@ -4057,7 +4297,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereClusterTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id106
+      .spec: *id109
     required: [template]
 io.x-k8s.cluster.infrastructure.v1beta2.VSphereDeploymentZone:
   .apiVersion: {type: string}
@@ -4072,14 +4312,14 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereDeploymentZone:
       minProperties: 1
     .server: {maxLength: 1024, minLength: 1, type: string}
     required: [failureDomain]
-  .status: *id107
+  .status: *id110
   required: [spec]
 io.x-k8s.cluster.infrastructure.v1beta2.VSphereFailureDomain:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .region: &id110
+    .region: &id113
       .name: {maxLength: 1024, minLength: 1, type: string}
       .tagCategory: {maxLength: 1024, minLength: 1, type: string}
       .type:
@@ -4096,11 +4336,11 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereFailureDomain:
         required: [hostGroupName, vmGroupName]
       .networkConfigurations:
         '[]':
-          .addressesFromPools: &id111
-            '[]': *id108
+          .addressesFromPools: &id114
+            '[]': *id111
             maxItems: 128
           .dhcp4: {type: boolean}
-          .dhcp4Overrides: &id109
+          .dhcp4Overrides: &id112
             .hostname: {maxLength: 1024, type: string}
             .routeMetric: {format: int32, minimum: 0.0, type: integer}
             .sendHostname: {type: boolean}
@@ -4111,7 +4351,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereFailureDomain:
             .useNTP: {type: boolean}
             .useRoutes: {maxLength: 128, type: string}
           .dhcp6: {type: boolean}
-          .dhcp6Overrides: *id109
+          .dhcp6Overrides: *id112
           .nameservers:
             '[]': {maxLength: 64, minLength: 1, type: string}
             maxItems: 128
@@ -4127,14 +4367,14 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereFailureDomain:
         '[]': {maxLength: 2048, minLength: 1, type: string}
         maxItems: 128
       required: [datacenter]
-    .zone: *id110
+    .zone: *id113
     required: [region, topology, zone]
   required: [spec]
 io.x-k8s.cluster.infrastructure.v1beta2.VSphereMachine:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id115
+  .spec: &id118
     .additionalDisksGiB:
       '[]': {format: int32, type: integer}
       maxItems: 128
@@ -4145,7 +4385,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereMachine:
     .cryptoProfile: {maxLength: 1024, minLength: 1, type: string}
     .customVMXKeys:
       .*: {type: string}
-    .dataDisks: &id116
+    .dataDisks: &id119
       '[]':
         .name: {maxLength: 1024, minLength: 1, type: string}
         .provisioningMode:
@@ -4173,15 +4413,15 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereMachine:
       .template: {maxLength: 1024, minLength: 1, type: string}
       minProperties: 1
     .nestedHV: {type: boolean}
-    .network: &id117
+    .network: &id120
       .devices:
         '[]':
-          .addressesFromPools: *id111
+          .addressesFromPools: *id114
           .deviceName: {maxLength: 1024, minLength: 1, type: string}
           .dhcp4: {type: boolean}
-          .dhcp4Overrides: *id109
+          .dhcp4Overrides: *id112
           .dhcp6: {type: boolean}
-          .dhcp6Overrides: *id109
+          .dhcp6Overrides: *id112
           .gateway4: {maxLength: 64, minLength: 1, type: string}
           .gateway6: {maxLength: 64, minLength: 1, type: string}
           .ipAddrs:
@@ -4193,7 +4433,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereMachine:
             '[]': {maxLength: 64, minLength: 1, type: string}
             maxItems: 128
           .networkName: {maxLength: 2048, minLength: 1, type: string}
-          .routes: &id112
+          .routes: &id115
             '[]':
               .metric: {format: int32, minimum: 0.0, type: integer}
               .to: {maxLength: 43, minLength: 1, type: string}
@@ -4206,12 +4446,12 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereMachine:
           .skipIPAllocation: {type: boolean}
           required: [networkName]
         maxItems: 128
-      .routes: *id112
+      .routes: *id115
       required: [devices]
     .numCPUs: {format: int32, minimum: 2.0, type: integer}
     .numCoresPerSocket: {format: int32, minimum: 0.0, type: integer}
     .os: {maxLength: 128, minLength: 1, type: string}
-    .pciDevices: &id118
+    .pciDevices: &id121
       '[]':
         .customLabel: {maxLength: 1024, minLength: 1, type: string}
         .deviceId: {format: int32, type: integer}
@@ -4224,12 +4464,12 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereMachine:
       type: string
     .providerID: {maxLength: 512, minLength: 1, type: string}
     .resourcePool: {maxLength: 2048, type: string}
-    .resources: &id119
-      .limits: &id113
-        .cpu: *id052
-        .memory: *id052
+    .resources: &id122
+      .limits: &id116
+        .cpu: *id055
+        .memory: *id055
         minProperties: 1
-      .requests: *id113
+      .requests: *id116
       .shares:
         .cpu: {format: int32, minimum: 1.0, type: integer}
         .memory: {format: int32, minimum: 1.0, type: integer}
@@ -4246,18 +4486,18 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereMachine:
     required: [network, template]
   .status:
     .addresses:
-      '[]': *id114
+      '[]': *id117
       maxItems: 128
-    .conditions: *id024
-    .deprecated: &id120
+    .conditions: *id026
+    .deprecated: &id123
       .v1beta1:
-        .conditions: *id034
+        .conditions: *id037
         .failureMessage: {maxLength: 10240, minLength: 1, type: string}
         .failureReason: {type: string}
     .initialization:
       .provisioned: {type: boolean}
       minProperties: 1
-    .network: &id121
+    .network: &id124
       '[]':
         .connected: {type: boolean}
         .ipAddrs:
@@ -4280,10 +4520,10 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereMachineTemplate:
           .*: {type: string}
         .labels:
           .*: {type: string}
-      .spec: *id115
+      .spec: *id118
       required: [spec]
     required: [template]
-  .status: *id103
+  .status: *id106
   required: [spec]
 io.x-k8s.cluster.infrastructure.v1beta2.VSphereVM:
   .apiVersion: {type: string}
@@ -4304,7 +4544,7 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereVM:
     .cryptoProfile: {maxLength: 1024, minLength: 1, type: string}
     .customVMXKeys:
       .*: {type: string}
-    .dataDisks: *id116
+    .dataDisks: *id119
     .datacenter: {maxLength: 2048, minLength: 1, type: string}
     .datastore: {maxLength: 2048, type: string}
     .diskGiB: {format: int32, minimum: 1.0, type: integer}
@@ -4319,17 +4559,17 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereVM:
       enum: [disabled, opportunistic, required]
       type: string
     .nestedHV: {type: boolean}
-    .network: *id117
+    .network: *id120
     .numCPUs: {format: int32, minimum: 2.0, type: integer}
     .numCoresPerSocket: {format: int32, minimum: 0.0, type: integer}
     .os: {maxLength: 128, minLength: 1, type: string}
-    .pciDevices: *id118
+    .pciDevices: *id121
     .powerOffMode:
       default: hard
       enum: [hard, soft, trySoft]
       type: string
     .resourcePool: {maxLength: 2048, type: string}
-    .resources: *id119
+    .resources: *id122
     .server: {maxLength: 1024, minLength: 1, type: string}
     .snapshot: {maxLength: 1024, minLength: 1, type: string}
     .storagePolicyName: {maxLength: 1024, type: string}
@@ -4346,11 +4586,11 @@ io.x-k8s.cluster.infrastructure.v1beta2.VSphereVM:
     .cloneMode:
       enum: [fullClone, linkedClone]
       type: string
-    .conditions: *id024
-    .deprecated: *id120
+    .conditions: *id026
+    .deprecated: *id123
     .host: {maxLength: 1024, minLength: 1, type: string}
     .moduleUUID: {maxLength: 2048, type: string}
-    .network: *id121
+    .network: *id124
     .ready: {type: boolean}
     .retryAfter: {format: date-time, type: string}
     .snapshot: {maxLength: 1024, minLength: 1, type: string}
@@ -4362,7 +4602,7 @@ io.x-k8s.cluster.ipam.v1alpha1.GlobalInClusterIPPool: {type: object, x-kubernete
 io.x-k8s.cluster.ipam.v1alpha1.IPAddress: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.x-k8s.cluster.ipam.v1alpha1.IPAddressClaim: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.x-k8s.cluster.ipam.v1alpha1.InClusterIPPool: {type: object, x-kubernetes-preserve-unknown-fields: true}
-io.x-k8s.cluster.ipam.v1alpha2.GlobalInClusterIPPool: &id122
+io.x-k8s.cluster.ipam.v1alpha2.GlobalInClusterIPPool: &id125
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
@@ -4386,7 +4626,7 @@ io.x-k8s.cluster.ipam.v1alpha2.GlobalInClusterIPPool: &id122
       .total: {format: int64, type: integer}
       .used: {format: int64, type: integer}
   required: [spec]
-io.x-k8s.cluster.ipam.v1alpha2.InClusterIPPool: *id122
+io.x-k8s.cluster.ipam.v1alpha2.InClusterIPPool: *id125
 io.x-k8s.cluster.ipam.v1beta1.IPAddress: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.x-k8s.cluster.ipam.v1beta1.IPAddressClaim: {type: object, x-kubernetes-preserve-unknown-fields: true}
 io.x-k8s.cluster.ipam.v1beta2.IPAddress:
@@ -4399,7 +4639,7 @@ io.x-k8s.cluster.ipam.v1beta2.IPAddress:
       .name: {maxLength: 253, minLength: 1, type: string}
       required: [name]
     .gateway: {maxLength: 39, minLength: 1, type: string}
-    .poolRef: &id123
+    .poolRef: &id126
       .apiGroup: {maxLength: 253, minLength: 1, type: string}
       .kind: {maxLength: 63, minLength: 1, type: string}
       .name: {maxLength: 253, minLength: 1, type: string}
@@ -4413,14 +4653,14 @@ io.x-k8s.cluster.ipam.v1beta2.IPAddressClaim:
   .metadata: {type: ObjectMeta}
   .spec:
     .clusterName: {maxLength: 63, minLength: 1, type: string}
-    .poolRef: *id123
+    .poolRef: *id126
     required: [poolRef]
   .status:
     .addressRef:
       .name: {maxLength: 253, minLength: 1, type: string}
       required: [name]
-    .conditions: *id024
-    .deprecated: *id104
+    .conditions: *id026
+    .deprecated: *id107
     minProperties: 1
   required: [spec]
 io.x-k8s.cluster.runtime.v1beta2.ExtensionConfig:
@@ -4438,12 +4678,12 @@ io.x-k8s.cluster.runtime.v1beta2.ExtensionConfig:
         required: [name, namespace]
       .url: {maxLength: 512, minLength: 1, type: string}
       minProperties: 1
-    .namespaceSelector: *id025
+    .namespaceSelector: *id027
     .settings:
       .*: {type: string}
     required: [clientConfig]
   .status:
-    .conditions: *id024
+    .conditions: *id026
     .handlers:
       '[]':
         .failurePolicy:
@@ -4474,7 +4714,7 @@ io.x-k8s.cluster.v1beta2.Cluster:
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .availabilityGates: *id124
+    .availabilityGates: *id127
     .clusterNetwork:
       .apiServerPort: {format: int32, maximum: 65535.0, minimum: 1.0, type: integer}
       .pods:
@@ -4491,9 +4731,9 @@ io.x-k8s.cluster.v1beta2.Cluster:
           minItems: 1
         required: [cidrBlocks]
       minProperties: 1
-    .controlPlaneEndpoint: *id098
-    .controlPlaneRef: *id108
-    .infrastructureRef: *id108
+    .controlPlaneEndpoint: *id101
+    .controlPlaneRef: *id111
+    .infrastructureRef: *id111
     .paused: {type: boolean}
     .topology:
       .classRef:
@@ -4501,17 +4741,24 @@ io.x-k8s.cluster.v1beta2.Cluster:
         .namespace: {maxLength: 63, minLength: 1, type: string}
         required: [name]
       .controlPlane:
-        .deletion: *id045
+        .deletion: *id048
         .healthCheck:
-          .checks: &id127
+          .checks: &id130
             .nodeStartupTimeoutSeconds: {format: int32, minimum: 0.0, type: integer}
+            .unhealthyExpressions:
+              '[]':
+                .expression: {maxLength: 1024, minLength: 1, type: string}
+                .message: {maxLength: 256, minLength: 1, type: string}
+                required: [expression, message]
+              maxItems: 10
+              minItems: 1
             .unhealthyMachineConditions:
               '[]':
                 .status:
                   enum: ['True', 'False', Unknown]
                   type: string
                 .timeoutSeconds: {format: int32, minimum: 0.0, type: integer}
-                .type: *id125
+                .type: *id128
                 required: [status, timeoutSeconds, type]
               maxItems: 100
               minItems: 1
@@ -4525,14 +4772,14 @@ io.x-k8s.cluster.v1beta2.Cluster:
               minItems: 1
             minProperties: 1
           .enabled: {type: boolean}
-          .remediation: &id133
-            .templateRef: &id128
-              .apiVersion: {maxLength: 317, minLength: 1, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/[a-z]([-a-z0-9]*[a-z0-9])?$',
+          .remediation: &id136
+            .templateRef: &id131
+              .apiVersion: &id137 {maxLength: 317, minLength: 1, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/[a-z]([-a-z0-9]*[a-z0-9])?$',
                 type: string}
               .kind: {maxLength: 63, minLength: 1, pattern: '^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$', type: string}
               .name: {maxLength: 253, minLength: 1, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$', type: string}
               required: [apiVersion, kind, name]
-            .triggerIf: &id129
+            .triggerIf: &id132
               .unhealthyInRange: {maxLength: 32, minLength: 1, pattern: '^\[[0-9]+-[0-9]+\]$', type: string}
               .unhealthyLessThanOrEqualTo: {anyOf: '[{"type":"integer"},{"type":"string"}]', x-kubernetes-int-or-string: true}
               minProperties: 1
@@ -4544,14 +4791,14 @@ io.x-k8s.cluster.v1beta2.Cluster:
           .labels:
             .*: {type: string}
           minProperties: 1
-        .readinessGates: *id124
+        .readinessGates: *id127
         .replicas: {format: int32, type: integer}
         .rollout:
           .after: {format: date-time, type: string}
           minProperties: 1
-        .taints: *id046
-        .variables: &id130
-          .overrides: &id126
+        .taints: *id049
+        .variables: &id133
+          .overrides: &id129
             '[]':
               .name: {maxLength: 256, minLength: 1, type: string}
               .value: {x-kubernetes-preserve-unknown-fields: true}
@@ -4562,13 +4809,13 @@ io.x-k8s.cluster.v1beta2.Cluster:
             x-kubernetes-list-type: map
           minProperties: 1
         minProperties: 1
-      .variables: *id126
+      .variables: *id129
       .version: {maxLength: 256, minLength: 1, type: string}
       .workers:
         .machineDeployments:
           '[]':
             .class: {maxLength: 256, minLength: 1, type: string}
-            .deletion: &id135
+            .deletion: &id140
               .nodeDeletionTimeoutSeconds: {format: int32, minimum: 0.0, type: integer}
               .nodeDrainTimeoutSeconds: {format: int32, minimum: 0.0, type: integer}
               .nodeVolumeDetachTimeoutSeconds: {format: int32, minimum: 0.0, type: integer}
@@ -4578,12 +4825,12 @@ io.x-k8s.cluster.v1beta2.Cluster:
               minProperties: 1
             .failureDomain: {maxLength: 256, minLength: 1, type: string}
             .healthCheck:
-              .checks: *id127
+              .checks: *id130
               .enabled: {type: boolean}
-              .remediation: &id136
+              .remediation: &id141
                 .maxInFlight: {anyOf: '[{"type":"integer"},{"type":"string"}]', x-kubernetes-int-or-string: true}
-                .templateRef: *id128
-                .triggerIf: *id129
+                .templateRef: *id131
+                .triggerIf: *id132
                 minProperties: 1
               minProperties: 1
             .metadata:
@@ -4594,11 +4841,11 @@ io.x-k8s.cluster.v1beta2.Cluster:
               minProperties: 1
             .minReadySeconds: {format: int32, minimum: 0.0, type: integer}
             .name: {maxLength: 63, minLength: 1, type: string}
-            .readinessGates: *id124
+            .readinessGates: *id127
             .replicas: {format: int32, type: integer}
-            .rollout: &id138
+            .rollout: &id143
               .after: {format: date-time, type: string}
-              .strategy: &id137
+              .strategy: &id142
                 .rollingUpdate:
                   .maxSurge: {anyOf: '[{"type":"integer"},{"type":"string"}]', x-kubernetes-int-or-string: true}
                   .maxUnavailable: {anyOf: '[{"type":"integer"},{"type":"string"}]', x-kubernetes-int-or-string: true}
@@ -4609,8 +4856,9 @@ io.x-k8s.cluster.v1beta2.Cluster:
                 minProperties: 1
                 required: [type]
               minProperties: 1
-            .taints: *id046
-            .variables: *id130
+            .taints: *id049
+            .variables: *id133
+            .version: {maxLength: 256, minLength: 1, type: string}
             required: [class, name]
           maxItems: 2000
           minItems: 1
@@ -4619,7 +4867,7 @@ io.x-k8s.cluster.v1beta2.Cluster:
         .machinePools:
           '[]':
             .class: {maxLength: 256, minLength: 1, type: string}
-            .deletion: *id045
+            .deletion: *id048
             .failureDomains:
               '[]': {maxLength: 256, minLength: 1, type: string}
               maxItems: 100
@@ -4633,8 +4881,9 @@ io.x-k8s.cluster.v1beta2.Cluster:
             .minReadySeconds: {format: int32, minimum: 0.0, type: integer}
             .name: {maxLength: 63, minLength: 1, type: string}
             .replicas: {format: int32, type: integer}
-            .taints: *id046
-            .variables: *id130
+            .taints: *id049
+            .variables: *id133
+            .version: {maxLength: 256, minLength: 1, type: string}
             required: [class, name]
           maxItems: 2000
           minItems: 1
@@ -4644,8 +4893,8 @@ io.x-k8s.cluster.v1beta2.Cluster:
       required: [classRef, version]
     minProperties: 1
   .status:
-    .conditions: *id024
-    .controlPlane: &id132
+    .conditions: *id026
+    .controlPlane: &id135
       .availableReplicas: {format: int32, type: integer}
       .desiredReplicas: {format: int32, type: integer}
       .readyReplicas: {format: int32, type: integer}
@@ -4658,15 +4907,34 @@ io.x-k8s.cluster.v1beta2.Cluster:
         maxItems: 32
         minItems: 1
       .versions:
-        '[]': *id131
+        '[]': *id134
         maxItems: 32
         minItems: 1
-    .deprecated: *id120
-    .failureDomains: *id105
+    .deprecated: *id123
+    .failureDomains: *id108
+    .freshness:
+      .endOfLife: {format: date-time, type: string}
+      .imageMessage: {type: string}
+      .imagesExist: {type: boolean}
+      .oldestImage:
+        .createdAt: {format: date-time, type: string}
+        .name: {type: string}
+      .oldestMachine:
+        .createdAt: {format: date-time, type: string}
+        .name: {type: string}
+      .service: {type: string}
+      .version: {type: string}
     .initialization:
       .controlPlaneInitialized: {type: boolean}
       .infrastructureProvisioned: {type: boolean}
       minProperties: 1
+    .kubeadm:
+      .certSANs:
+        '[]': {type: string}
+      .controlPlaneEndpoint: {type: string}
+      .dnsDomain: {type: string}
+      .podSubnet: {type: string}
+      .serviceSubnet: {type: string}
     .lifecycle:
       .milestones:
         '[]':
@@ -4681,7 +4949,7 @@ io.x-k8s.cluster.v1beta2.Cluster:
     .phase:
       enum: [Pending, Provisioning, Provisioned, Deleting, Failed, Unknown]
       type: string
-    .workers: *id132
+    .workers: *id135
     minProperties: 1
   required: [spec]
 io.x-k8s.cluster.v1beta2.ClusterClass:
@@ -4689,16 +4957,19 @@ io.x-k8s.cluster.v1beta2.ClusterClass:
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .availabilityGates: *id124
+    .availabilityGates: *id127
     .controlPlane:
-      .deletion: *id045
+      .deletion: *id048
       .healthCheck:
-        .checks: *id127
-        .remediation: *id133
+        .checks: *id130
+        .remediation: *id136
         minProperties: 1
-      .machineInfrastructure: &id134
-        .templateRef: *id128
-        required: [templateRef]
+      .machineInfrastructure: &id139
+        .template: &id138
+          .apiVersion: *id137
+          .kind: {maxLength: 63, minLength: 1, pattern: '^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$', type: string}
+          required: [apiVersion, kind]
+        .templateRef: *id131
       .metadata:
         .annotations:
           .*: {type: string}
@@ -4708,16 +4979,16 @@ io.x-k8s.cluster.v1beta2.ClusterClass:
       .naming:
         .template: {maxLength: 1024, minLength: 1, type: string}
         minProperties: 1
-      .readinessGates: *id124
-      .taints: *id046
-      .templateRef: *id128
-      required: [templateRef]
+      .readinessGates: *id127
+      .taints: *id049
+      .template: *id138
+      .templateRef: *id131
     .infrastructure:
       .naming:
         .template: {maxLength: 1024, minLength: 1, type: string}
         minProperties: 1
-      .templateRef: *id128
-      required: [templateRef]
+      .template: *id138
+      .templateRef: *id131
     .kubernetesVersions:
       '[]': {maxLength: 256, minLength: 1, type: string}
       maxItems: 100
@@ -4793,15 +5064,15 @@ io.x-k8s.cluster.v1beta2.ClusterClass:
     .workers:
       .machineDeployments:
         '[]':
-          .bootstrap: *id134
+          .bootstrap: *id139
           .class: {maxLength: 256, minLength: 1, type: string}
-          .deletion: *id135
+          .deletion: *id140
           .failureDomain: {maxLength: 256, minLength: 1, type: string}
           .healthCheck:
-            .checks: *id127
-            .remediation: *id136
+            .checks: *id130
+            .remediation: *id141
             minProperties: 1
-          .infrastructure: *id134
+          .infrastructure: *id139
           .metadata:
             .annotations:
               .*: {type: string}
@@ -4812,11 +5083,11 @@ io.x-k8s.cluster.v1beta2.ClusterClass:
           .naming:
             .template: {maxLength: 1024, minLength: 1, type: string}
             minProperties: 1
-          .readinessGates: *id124
+          .readinessGates: *id127
           .rollout:
-            .strategy: *id137
+            .strategy: *id142
             minProperties: 1
-          .taints: *id046
+          .taints: *id049
           required: [bootstrap, class, infrastructure]
         maxItems: 100
         minItems: 1
@@ -4824,13 +5095,13 @@ io.x-k8s.cluster.v1beta2.ClusterClass:
         x-kubernetes-list-type: map
       .machinePools:
         '[]':
-          .bootstrap: *id134
+          .bootstrap: *id139
           .class: {maxLength: 256, minLength: 1, type: string}
-          .deletion: *id045
+          .deletion: *id048
           .failureDomains:
             '[]': {maxLength: 256, minLength: 1, type: string}
             maxItems: 100
-          .infrastructure: *id134
+          .infrastructure: *id139
           .metadata:
             .annotations:
               .*: {type: string}
@@ -4841,7 +5112,7 @@ io.x-k8s.cluster.v1beta2.ClusterClass:
           .naming:
             .template: {maxLength: 1024, minLength: 1, type: string}
             minProperties: 1
-          .taints: *id046
+          .taints: *id049
           required: [bootstrap, class, infrastructure]
         maxItems: 100
         minItems: 1
@@ -4850,8 +5121,8 @@ io.x-k8s.cluster.v1beta2.ClusterClass:
       minProperties: 1
     required: [controlPlane, infrastructure]
   .status:
-    .conditions: *id024
-    .deprecated: *id104
+    .conditions: *id026
+    .deprecated: *id107
     .observedGeneration: {format: int64, minimum: 1.0, type: integer}
     .variables:
       '[]':
@@ -4881,32 +5152,33 @@ io.x-k8s.cluster.v1beta2.Machine:
   .apiVersion: {type: string}
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
-  .spec: &id139
+  .spec: &id144
     .bootstrap:
-      .configRef: *id108
+      .configRef: *id111
       .dataSecretName: {maxLength: 253, type: string}
     .clusterName: {maxLength: 63, minLength: 1, type: string}
-    .deletion: *id045
+    .deletion: *id048
     .failureDomain: {maxLength: 256, minLength: 1, type: string}
-    .infrastructureRef: *id108
+    .infrastructureRef: *id111
     .minReadySeconds: {format: int32, minimum: 0.0, type: integer}
     .providerID: {maxLength: 512, minLength: 1, type: string}
-    .readinessGates: *id124
-    .taints: *id046
+    .readinessGates: *id127
+    .taints: *id049
     .version: {maxLength: 256, minLength: 1, type: string}
     required: [bootstrap, clusterName, infrastructureRef]
   .status:
     .addresses:
-      '[]': *id114
+      '[]': *id117
       maxItems: 256
     .certificatesExpiryDate: {format: date-time, type: string}
-    .conditions: *id024
+    .conditions: *id026
     .deletion:
+      .nodeDeletionStartTime: {format: date-time, type: string}
       .nodeDrainStartTime: {format: date-time, type: string}
       .waitForNodeVolumeDetachStartTime: {format: date-time, type: string}
       .waitForPreDrainHookStartTime: {format: date-time, type: string}
       .waitForPreTerminateHookStartTime: {format: date-time, type: string}
-    .deprecated: *id120
+    .deprecated: *id123
     .failureDomain: {maxLength: 256, minLength: 1, type: string}
     .initialization:
       .bootstrapDataSecretCreated: {type: boolean}
@@ -4923,6 +5195,7 @@ io.x-k8s.cluster.v1beta2.Machine:
       .machineID: {type: string}
       .operatingSystem: {type: string}
       .osImage: {type: string}
+      .runningInUserNamespace: {type: boolean}
       .swap:
         .capacity: {format: int64, type: integer}
       .systemUUID: {type: string}
@@ -4955,25 +5228,25 @@ io.x-k8s.cluster.v1beta2.MachineDeployment:
       .maxInFlight: {anyOf: '[{"type":"integer"},{"type":"string"}]', x-kubernetes-int-or-string: true}
       minProperties: 1
     .replicas: {format: int32, type: integer}
-    .rollout: *id138
-    .selector: *id025
-    .template: &id141
+    .rollout: *id143
+    .selector: *id027
+    .template: &id146
       .metadata:
         .annotations:
           .*: {type: string}
         .labels:
           .*: {type: string}
         minProperties: 1
-      .spec: *id139
+      .spec: *id144
       required: [spec]
     required: [clusterName, selector, template]
   .status:
     .availableReplicas: {format: int32, type: integer}
-    .conditions: *id024
+    .conditions: *id026
     .deprecated:
       .v1beta1:
         .availableReplicas: {format: int32, type: integer}
-        .conditions: *id034
+        .conditions: *id037
         .readyReplicas: {format: int32, type: integer}
         .unavailableReplicas: {format: int32, type: integer}
         .updatedReplicas: {format: int32, type: integer}
@@ -4985,7 +5258,7 @@ io.x-k8s.cluster.v1beta2.MachineDeployment:
     .replicas: {format: int32, type: integer}
     .selector: {maxLength: 4096, minLength: 1, type: string}
     .upToDateReplicas: {format: int32, type: integer}
-    .versions: *id140
+    .versions: *id145
     minProperties: 1
   required: [spec]
 io.x-k8s.cluster.v1beta2.MachineDrainRule:
@@ -5001,16 +5274,16 @@ io.x-k8s.cluster.v1beta2.MachineDrainRule:
       required: [behavior]
     .machines:
       '[]':
-        .clusterSelector: *id025
-        .selector: *id025
+        .clusterSelector: *id027
+        .selector: *id027
         minProperties: 1
       maxItems: 32
       minItems: 1
       x-kubernetes-validations: '[{"message":"entries in machines must be unique","rule":"self.all(x, self.exists_one(y, x == y))"}]'
     .pods:
       '[]':
-        .namespaceSelector: *id025
-        .selector: *id025
+        .namespaceSelector: *id027
+        .selector: *id027
         minProperties: 1
       maxItems: 32
       minItems: 1
@@ -5022,15 +5295,15 @@ io.x-k8s.cluster.v1beta2.MachineHealthCheck:
   .kind: {type: string}
   .metadata: {type: ObjectMeta}
   .spec:
-    .checks: *id127
+    .checks: *id130
     .clusterName: {maxLength: 63, minLength: 1, type: string}
-    .remediation: *id133
-    .selector: *id025
+    .remediation: *id136
+    .selector: *id027
     required: [clusterName, selector]
   .status:
-    .conditions: *id024
+    .conditions: *id026
     .currentHealthy: {format: int32, minimum: 0.0, type: integer}
-    .deprecated: *id104
+    .deprecated: *id107
     .expectedMachines: {format: int32, minimum: 0.0, type: integer}
     .observedGeneration: {format: int64, minimum: 1.0, type: integer}
     .remediationsAllowed: {format: int32, minimum: 0.0, type: integer}
@@ -5052,15 +5325,15 @@ io.x-k8s.cluster.v1beta2.MachinePool:
       '[]': {type: string}
       maxItems: 10000
     .replicas: {format: int32, type: integer}
-    .template: *id141
+    .template: *id146
     required: [clusterName, template]
   .status:
     .availableReplicas: {format: int32, type: integer}
-    .conditions: *id024
+    .conditions: *id026
     .deprecated:
       .v1beta1:
         .availableReplicas: {format: int32, type: integer}
-        .conditions: *id034
+        .conditions: *id037
         .failureMessage: {maxLength: 10240, minLength: 1, type: string}
         .failureReason: {type: string}
         .readyReplicas: {format: int32, type: integer}
@@ -5070,7 +5343,7 @@ io.x-k8s.cluster.v1beta2.MachinePool:
       .infrastructureProvisioned: {type: boolean}
       minProperties: 1
     .nodeRefs:
-      '[]': *id069
+      '[]': *id072
       maxItems: 10000
     .observedGeneration: {format: int64, minimum: 1.0, type: integer}
     .phase: {type: string}
@@ -5078,7 +5351,7 @@ io.x-k8s.cluster.v1beta2.MachinePool:
     .replicas: {format: int32, type: integer}
     .selector: {maxLength: 4096, minLength: 1, type: string}
     .upToDateReplicas: {format: int32, type: integer}
-    .versions: *id140
+    .versions: *id145
     minProperties: 1
   required: [spec]
 io.x-k8s.cluster.v1beta2.MachineSet:
@@ -5096,16 +5369,16 @@ io.x-k8s.cluster.v1beta2.MachineSet:
       .template: {maxLength: 256, minLength: 1, type: string}
       minProperties: 1
     .replicas: {format: int32, type: integer}
-    .selector: *id025
-    .template: *id141
+    .selector: *id027
+    .template: *id146
     required: [clusterName, selector, template]
   .status:
     .availableReplicas: {format: int32, type: integer}
-    .conditions: *id024
+    .conditions: *id026
     .deprecated:
       .v1beta1:
         .availableReplicas: {format: int32, type: integer}
-        .conditions: *id034
+        .conditions: *id037
         .failureMessage: {maxLength: 10240, minLength: 1, type: string}
         .failureReason: {type: string}
         .fullyLabeledReplicas: {format: int32, type: integer}
@@ -5115,6 +5388,6 @@ io.x-k8s.cluster.v1beta2.MachineSet:
     .replicas: {format: int32, type: integer}
     .selector: {maxLength: 4096, minLength: 1, type: string}
     .upToDateReplicas: {format: int32, type: integer}
-    .versions: *id140
+    .versions: *id145
     minProperties: 1
   required: [spec]

@@ -1,9 +1,20 @@
 cluster-svc:
+  capi_cluster_end_of_life_timestamp_seconds:
+    labels: [cluster_namespace, cluster_name, version]
+  capi_cluster_image_missing:
+    labels: [cluster_namespace, cluster_name, version]
+  capi_cluster_oldest_image_timestamp_seconds:
+    labels: [cluster_namespace, cluster_name, version]
+  capi_cluster_oldest_machine_timestamp_seconds:
+    labels: [cluster_namespace, cluster_name, version]
+  capi_cluster_overdue:
+    labels: [cluster_namespace, cluster_name, state, cause]
   capi_cluster_waiting:
     labels: [cluster_namespace, cluster_name, state, cause]
   capi_clusters:
     labels: [cluster_namespace, cluster_name, state, cause]
   capi_clusters_unread: {}
+  capi_fence_unmarked_clusters: {}
   capi_links_postponed_total: {}
   capi_links_waiting: {}
   capi_rollout_clusters:
@@ -38,11 +49,13 @@ gateway:
     labels: [deployment]
 libs:
   capi_conditions_waiting_total: {}
+  capi_database_went_back: {}
   capi_disk_free_bytes: {}
   capi_dlq_records_total: {}
   capi_health_troubles: {}
   capi_heap_short: {}
   capi_history_lag: {}
+  capi_kafka_foreign_records_total: {}
   capi_kafka_recovering: {}
   capi_lanes_waiting: {}
   capi_leading: {}

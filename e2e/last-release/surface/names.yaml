@@ -6,15 +6,21 @@ alert:
   CapiCertificateNotRenewed: {}
   CapiClusterCaExpires: {}
   CapiClusterFails: {}
+  CapiClusterOverdue: {}
   CapiClusterStuck: {}
   CapiClustersHeld: {}
   CapiClustersNotCounted: {}
   CapiClustersWait: {}
+  CapiDatabaseWentBack: {}
   CapiDeadLetters: {}
+  CapiFreshnessUnknown: {}
   CapiHeapShort: {}
+  CapiImageMissing: {}
+  CapiKubernetesEndOfLife: {}
   CapiLinksWait: {}
   CapiMoveOpen: {}
   CapiNoSingleLeader: {}
+  CapiNodesOld: {}
   CapiOperationsAtLimit: {}
   CapiPlaneBackupFails: {}
   CapiPlaneBackupOld: {}
@@ -35,6 +41,7 @@ cause:
   AdoptionRefused: {}
   ApiServerSilent: {}
   Approval: {}
+  BootstrapDataBlocked: {}
   BootstrapDataPending: {}
   BootstrapFailed: {}
   CertificatesExpired: {}
@@ -45,26 +52,31 @@ cause:
   CloudCallFails: {}
   ControlPlaneLost: {}
   CredentialsRefused: {}
+  DeclaredValueDiffers: {}
   Deleting: {}
   DeletionHook: {}
+  DeletionPending: {}
   Downgrade: {}
   Draining: {}
   ExtensionHook: {}
   Freeze: {}
   GateClosed: {}
   GateUnknown: {}
+  HeldAfterRestore: {}
   HostGone: {}
   HostPending: {}
   HostStopped: {}
   ImageMismatch: {}
   KindNotServed: {}
   MachineDeleting: {}
+  ManagedElsewhere: {}
   NetworkPluginMissing: {}
   NoCapacity: {}
   NodeLost: {}
   NodeNotReady: {}
   NodePending: {}
   None: {}
+  NotPublished: {}
   ObjectMissing: {}
   ObjectPaused: {}
   OrderHeld: {}
@@ -76,6 +88,7 @@ cause:
   PreflightRunning: {}
   ProviderFault: {}
   QuotaExceeded: {}
+  RenewalFailed: {}
   RepairBlocked: {}
   ReplacedByHand: {}
   Replacing: {}
@@ -90,14 +103,17 @@ cause:
   ScalingBlocked: {}
   Skipped: {}
   SnapshotBeforeUpgrade: {}
+  SuccessorBlocked: {}
   SuccessorPending: {}
   TopologyFailed: {}
   Turn: {}
   Unavailable: {}
+  Unexplained: {}
   Unhealthy: {}
   UpgradeDeferred: {}
   VolumesAttached: {}
   WindowClosed: {}
+  WorkloadsUnhealthy: {}
 reason:
   APIServerAvailable: {}
   APIServerNotReady: {}
@@ -128,9 +144,11 @@ reason:
   Available: {}
   AvailableUnknown: {}
   AwaitingApproval: {}
+  AwaitingManagerCheck: {}
   AwaitingReads: {}
   BadRequest: {}
   BastionCreationFailed: {}
+  BastionStopped: {}
   BeforeUpgrade: {}
   Booting: {}
   BootstrapDataInvalid: {}
@@ -138,6 +156,7 @@ reason:
   BootstrapDataUnavailable: {}
   BootstrapDiscarded: {}
   BootstrapFailed: {}
+  BootstrapInputInvalid: {}
   BootstrapRequested: {}
   CONFLICT: {}
   Cancelled: {}
@@ -153,9 +172,11 @@ reason:
   ChartProxyMissing: {}
   ChartRefused: {}
   ChartUnavailable: {}
+  CheckInEffect: {}
   CheckTimedOut: {}
   Checking: {}
   CheckingStore: {}
+  ClassTemplateMissing: {}
   Cloning: {}
   CloudAccountMismatch: {}
   CloudNotChecked: {}
@@ -191,6 +212,7 @@ reason:
   ControlPlaneUpgraded: {}
   ControlledByOther: {}
   CoreDnsNotUpgraded: {}
+  CorrectionAllowed: {}
   Counted: {}
   Covering: {}
   CreateError: {}
@@ -205,6 +227,7 @@ reason:
   DNSAttached: {}
   DataSecretNotAvailable: {}
   DataSecretProvided: {}
+  DatabaseWentBack: {}
   DatacenterNotFound: {}
   DatastoreNotFound: {}
   DeadlineExceeded: {}
@@ -249,6 +272,8 @@ reason:
   EtcdMemberNotFound: {}
   EtcdQuorumAtRisk: {}
   EtcdutlMissing: {}
+  ExpressionFailed: {}
+  ExpressionsEvaluated: {}
   ExtensionCalled: {}
   ExtensionFailed: {}
   FORBIDDEN: {}
@@ -296,8 +321,11 @@ reason:
   HostsMisconfigured: {}
   IdentityChecked: {}
   ImageMissing: {}
+  ImageProved: {}
   ImagePullFailed: {}
+  ImagesListed: {}
   ImportingSnapshot: {}
+  InPlaceUpdateBlocked: {}
   InPlaceUpdateFailed: {}
   InPlaceUpdated: {}
   InPlaceUpdating: {}
@@ -341,6 +369,7 @@ reason:
   KubeletsSilent: {}
   LabelMissing: {}
   LastZoneGone: {}
+  LoadBalancerDeleted: {}
   LoadBalancerExited: {}
   LoadBalancerFailed: {}
   LoadBalancerReady: {}
@@ -364,6 +393,7 @@ reason:
   MachineRequested: {}
   MachinesReported: {}
   ManagedClusterStopped: {}
+  ManagedElsewhere: {}
   ManagesItself: {}
   MovedAway: {}
   MovedIn: {}
@@ -374,6 +404,7 @@ reason:
   NatGatewaysCreationStarted: {}
   NatGatewaysReconciliationFailed: {}
   NetworkNotFound: {}
+  NetworkNotVerified: {}
   NoCluster: {}
   NoClusters: {}
   NoConflicts: {}
@@ -428,6 +459,7 @@ reason:
   OTHER: {}
   ObjectDeleted: {}
   ObjectDoesNotExist: {}
+  ObjectsOfAnotherRelease: {}
   ObservingEtcd: {}
   OldMemberAlive: {}
   OldTokenSecrets: {}
@@ -490,6 +522,7 @@ reason:
   ReconcileSucceeded: {}
   Reconciling: {}
   Reconnecting: {}
+  RecordTooLarge: {}
   RefVersionsUpToDate: {}
   RefreshingBootstrapToken: {}
   Refused: {}
@@ -509,6 +542,8 @@ reason:
   RemovingEtcdMember: {}
   RemovingHook: {}
   RemovingMachines: {}
+  RenewalFailed: {}
+  ReplacementFailed: {}
   ReplacementMissing: {}
   ReplacementUnusable: {}
   RepositoryNotAllowed: {}
@@ -518,12 +553,14 @@ reason:
   Restored: {}
   Restoring: {}
   Resumed: {}
+  Retained: {}
   Retire: {}
   RetiredKey: {}
   RetrievingResourceFailed: {}
   RollingOut: {}
   RollingOutUnknown: {}
   RollingUpdateInProgress: {}
+  RolloutBlocked: {}
   RolloutCompleted: {}
   RolloutContinued: {}
   RolloutFailed: {}
@@ -617,6 +654,7 @@ reason:
   UsersChanged: {}
   VCenterUnreachable: {}
   VMProvisionFailed: {}
+  VMStopped: {}
   Validated: {}
   ValueParsingFailed: {}
   Vanished: {}
@@ -648,6 +686,7 @@ reason:
   WaitingForHost: {}
   WaitingForIPAddress: {}
   WaitingForIPAllocation: {}
+  WaitingForImagePin: {}
   WaitingForInfrastructure: {}
   WaitingForInfrastructureDeletion: {}
   WaitingForInstance: {}
@@ -665,6 +704,7 @@ reason:
   WaitingForReplacement: {}
   WaitingForReplicasReady: {}
   WaitingForRestore: {}
+  WaitingForRolloutDecision: {}
   WaitingForSecret: {}
   WaitingForSnapshot: {}
   WaitingForStore: {}
@@ -672,6 +712,7 @@ reason:
   WaitingForVolumeDetach: {}
   WaitingForWindow: {}
   WaitingForWorkersDeletion: {}
+  WaitingForWorkloads: {}
   WindowClosed: {}
   WindowOpen: {}
   WorkloadClusterCONFLICT: {}
@@ -681,6 +722,9 @@ reason:
   WorkloadClusterTOO_MANY_REQUESTS: {}
   WorkloadClusterUNAUTHORIZED: {}
   WorkloadClusterUNREACHABLE: {}
+  WorkloadsHealthy: {}
+  WorkloadsUnhealthy: {}
+  WorkloadsUnknown: {}
   WrongCluster: {}
   WrongData: {}
   WrongKey: {}

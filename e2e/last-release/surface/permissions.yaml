@@ -1,4 +1,6 @@
 aws:
+  account-plan:
+    required: ['freetier:GetAccountPlanState']
   base:
     required: ['ec2:AuthorizeSecurityGroupIngress', 'ec2:CreateSecurityGroup', 'ec2:CreateTags', 'ec2:DeleteSecurityGroup', 'ec2:DeleteTags', 'ec2:DescribeAddresses',
       'ec2:DescribeAvailabilityZones', 'ec2:DescribeDhcpOptions', 'ec2:DescribeImages', 'ec2:DescribeInstanceTypes', 'ec2:DescribeInstances', 'ec2:DescribeInternetGateways',
@@ -13,6 +15,8 @@ aws:
   check:
     required: ['ec2:DescribeAccountAttributes', 'ec2:DescribeInstanceTypeOfferings', 'ec2:DescribeKeyPairs', 'iam:GetInstanceProfile', 'iam:SimulatePrincipalPolicy',
       'servicequotas:GetServiceQuota']
+  deletion-preview:
+    required: ['ec2:DescribeNetworkInterfaces', 'ec2:DescribeVolumes']
   eks:
     required: ['eks:AssociateAccessPolicy', 'eks:CreateAccessEntry', 'eks:CreateAddon', 'eks:CreateCluster', 'eks:DeleteAccessEntry', 'eks:DeleteAddon', 'eks:DeleteCluster',
       'eks:DescribeAccessEntry', 'eks:DescribeAddon', 'eks:DescribeCluster', 'eks:DescribeUpdate', 'eks:DisassociateAccessPolicy', 'eks:ListAssociatedAccessPolicies',
@@ -23,6 +27,9 @@ aws:
     required: ['eks:AssociateEncryptionConfig', 'kms:CreateGrant  ForAnyValue:StringLike/kms:ResourceAliases=alias/cluster-api-provider-aws-*', 'kms:DescribeKey  ForAnyValue:StringLike/kms:ResourceAliases=alias/cluster-api-provider-aws-*']
   eks-issuers:
     required: ['eks:AssociateIdentityProviderConfig', 'eks:DescribeIdentityProviderConfig', 'eks:DisassociateIdentityProviderConfig']
+  eks-pod-identity:
+    required: ['eks:CreatePodIdentityAssociation', 'eks:DeletePodIdentityAssociation', 'eks:DescribePodIdentityAssociation', 'eks:ListPodIdentityAssociations', 'eks:UpdatePodIdentityAssociation',
+      'iam:PassRole  StringEquals/iam:PassedToService=pods.eks.amazonaws.com']
   fargate:
     required: ['eks:CreateFargateProfile', 'eks:DeleteFargateProfile', 'eks:DescribeFargateProfile', 'iam:CreateServiceLinkedRole arn:*:iam::*:role/aws-service-role/*
         StringEquals/iam:AWSServiceName=eks-fargate.amazonaws.com']
@@ -64,8 +71,8 @@ aws:
     ipv6 for ipv6, load-balancers for AWSCluster, secrets-manager for AWSMachine, parameter-store for secureSecretsBackend=ssm-parameter-store, bucket for s3Bucket,
     spot for spotMarketOptions, spot for marketType=Spot, spot for capacityType=spot, volume-keys for encryptionKey, pools for AWSMachinePool, lifecycle-hooks for
       lifecycleHooks, eks for AWSManagedControlPlane, eks-encryption for encryptionConfig, oidc for associateOIDCProvider, eks-issuers for oidcIdentityProviderConfig,
-    own-roles for roleAdditionalPolicies, node-groups for AWSManagedMachinePool, fargate for AWSFargateProfile, role-identities for AWSClusterRoleIdentity, role-identities
-      for kind=AWSClusterRoleIdentity]
+    eks-pod-identity for podIdentityAssociations, own-roles for roleAdditionalPolicies, node-groups for AWSManagedMachinePool, fargate for AWSFargateProfile, role-identities
+      for AWSClusterRoleIdentity, role-identities for kind=AWSClusterRoleIdentity]
   role-identities:
     required: ['sts:AssumeRole arn:*:iam::*:role/*.cluster-api-provider-aws.sigs.k8s.io']
   secondary-ranges:
@@ -82,20 +89,22 @@ aws-addons:
   base:
     required: []
   cloud-controller:
-    required: ['ec2:AuthorizeSecurityGroupIngress', 'ec2:CreateSecurityGroup', 'ec2:CreateTags', 'ec2:DeleteSecurityGroup', 'ec2:DescribeAvailabilityZones', 'ec2:DescribeInstanceTopology',
-      'ec2:DescribeInstances', 'ec2:DescribeRegions', 'ec2:DescribeRouteTables', 'ec2:DescribeSecurityGroups', 'ec2:DescribeSubnets', 'ec2:DescribeVpcs', 'ec2:RevokeSecurityGroupIngress',
-      'elasticloadbalancing:AddTags', 'elasticloadbalancing:ApplySecurityGroupsToLoadBalancer', 'elasticloadbalancing:AttachLoadBalancerToSubnets', 'elasticloadbalancing:ConfigureHealthCheck',
-      'elasticloadbalancing:CreateListener', 'elasticloadbalancing:CreateLoadBalancer', 'elasticloadbalancing:CreateLoadBalancerListeners', 'elasticloadbalancing:CreateLoadBalancerPolicy',
-      'elasticloadbalancing:CreateTargetGroup', 'elasticloadbalancing:DeleteListener', 'elasticloadbalancing:DeleteLoadBalancer', 'elasticloadbalancing:DeleteLoadBalancerListeners',
-      'elasticloadbalancing:DeleteTargetGroup', 'elasticloadbalancing:DeregisterInstancesFromLoadBalancer', 'elasticloadbalancing:DeregisterTargets', 'elasticloadbalancing:DescribeListeners',
-      'elasticloadbalancing:DescribeLoadBalancerAttributes', 'elasticloadbalancing:DescribeLoadBalancerPolicies', 'elasticloadbalancing:DescribeLoadBalancers', 'elasticloadbalancing:DescribeTargetGroupAttributes',
-      'elasticloadbalancing:DescribeTargetGroups', 'elasticloadbalancing:DescribeTargetHealth', 'elasticloadbalancing:DetachLoadBalancerFromSubnets', 'elasticloadbalancing:ModifyListener',
-      'elasticloadbalancing:ModifyLoadBalancerAttributes', 'elasticloadbalancing:ModifyTargetGroup', 'elasticloadbalancing:ModifyTargetGroupAttributes', 'elasticloadbalancing:RegisterInstancesWithLoadBalancer',
-      'elasticloadbalancing:RegisterTargets', 'elasticloadbalancing:SetLoadBalancerPoliciesForBackendServer', 'elasticloadbalancing:SetLoadBalancerPoliciesOfListener']
+    required: ['ec2:AuthorizeSecurityGroupIngress', 'ec2:CreateSecurityGroup', 'ec2:CreateTags arn:*:ec2:*:*:security-group/*', 'ec2:DeleteSecurityGroup', 'ec2:DescribeAvailabilityZones',
+      'ec2:DescribeInstanceTopology', 'ec2:DescribeInstances', 'ec2:DescribeRegions', 'ec2:DescribeRouteTables', 'ec2:DescribeSecurityGroups', 'ec2:DescribeSubnets',
+      'ec2:DescribeVpcs', 'ec2:RevokeSecurityGroupIngress', 'elasticloadbalancing:AddTags', 'elasticloadbalancing:ApplySecurityGroupsToLoadBalancer', 'elasticloadbalancing:AttachLoadBalancerToSubnets',
+      'elasticloadbalancing:ConfigureHealthCheck', 'elasticloadbalancing:CreateListener', 'elasticloadbalancing:CreateLoadBalancer', 'elasticloadbalancing:CreateLoadBalancerListeners',
+      'elasticloadbalancing:CreateLoadBalancerPolicy', 'elasticloadbalancing:CreateTargetGroup', 'elasticloadbalancing:DeleteListener', 'elasticloadbalancing:DeleteLoadBalancer',
+      'elasticloadbalancing:DeleteLoadBalancerListeners', 'elasticloadbalancing:DeleteTargetGroup', 'elasticloadbalancing:DeregisterInstancesFromLoadBalancer', 'elasticloadbalancing:DeregisterTargets',
+      'elasticloadbalancing:DescribeListeners', 'elasticloadbalancing:DescribeLoadBalancerAttributes', 'elasticloadbalancing:DescribeLoadBalancerPolicies', 'elasticloadbalancing:DescribeLoadBalancers',
+      'elasticloadbalancing:DescribeTargetGroupAttributes', 'elasticloadbalancing:DescribeTargetGroups', 'elasticloadbalancing:DescribeTargetHealth', 'elasticloadbalancing:DetachLoadBalancerFromSubnets',
+      'elasticloadbalancing:ModifyListener', 'elasticloadbalancing:ModifyLoadBalancerAttributes', 'elasticloadbalancing:ModifyTargetGroup', 'elasticloadbalancing:ModifyTargetGroupAttributes',
+      'elasticloadbalancing:RegisterInstancesWithLoadBalancer', 'elasticloadbalancing:RegisterTargets', 'elasticloadbalancing:SetLoadBalancerPoliciesForBackendServer',
+      'elasticloadbalancing:SetLoadBalancerPoliciesOfListener']
   required: [base for any manifest, cloud-controller for chartName=aws-cloud-controller-manager, volumes for chartName=aws-ebs-csi-driver]
   volumes:
-    required: ['ec2:AttachVolume', 'ec2:CreateTags', 'ec2:CreateVolume', 'ec2:DeleteVolume', 'ec2:DescribeAvailabilityZones', 'ec2:DescribeInstanceTypes', 'ec2:DescribeInstances',
-      'ec2:DescribeSnapshots', 'ec2:DescribeVolumeStatus', 'ec2:DescribeVolumes', 'ec2:DescribeVolumesModifications', 'ec2:DetachVolume', 'ec2:ModifyVolume']
+    required: ['ec2:AttachVolume', 'ec2:CreateTags arn:*:ec2:*:*:volume/* StringEquals/ec2:CreateAction=CreateVolume', 'ec2:CreateVolume', 'ec2:DeleteVolume arn:*:ec2:*:*:volume/*
+        StringEquals/ec2:ResourceTag/ebs.csi.aws.com/cluster=true', 'ec2:DescribeAvailabilityZones', 'ec2:DescribeInstanceTypes', 'ec2:DescribeInstances', 'ec2:DescribeSnapshots',
+      'ec2:DescribeVolumeStatus', 'ec2:DescribeVolumes', 'ec2:DescribeVolumesModifications', 'ec2:DetachVolume', 'ec2:ModifyVolume']
 azure:
   aks:
     required: [Microsoft.ContainerService/locations/kubernetesversions/read, Microsoft.ContainerService/locations/operationresults/read, Microsoft.ContainerService/locations/operations/read,

@@ -30,6 +30,7 @@ capi.backup.s3.prefix: {}
 capi.backup.s3.region: {default: us-east-1}
 capi.backup.s3.secret-access-key-file: {}
 capi.conditions.settle: {default: 1S}
+capi.data-directory: {}
 capi.disk.directory: {}
 capi.disk.min-free-mb: {default: '1024'}
 capi.docker.addresses: {default: 10.213.0.0/16}
@@ -50,6 +51,7 @@ capi.gateway.check-references: {default: 'true'}
 capi.gateway.client-ca: {}
 capi.gateway.loopback.certificate: {}
 capi.gateway.loopback.key: {}
+capi.gateway.readiness-includes-services: {}
 capi.gateway.restore-port: {}
 capi.gateway.roles-file: {}
 capi.gateway.shutdown-timeout: {}
@@ -69,6 +71,8 @@ capi.http.host: {default: 127.0.0.1}
 capi.http.max-body: {default: '2097152'}
 capi.http.port: {default: '8080, gateway 16443'}
 capi.http.shutdown-delay: {default: '0'}
+capi.installation.files: {}
+capi.installation.server-address: {}
 capi.internal.tls.ca: {}
 capi.internal.tls.certificate: {}
 capi.internal.tls.key: {}
@@ -82,6 +86,7 @@ capi.kafka.oauth.token-endpoint: {}
 capi.kafka.partitions: {default: '6'}
 capi.kafka.password: {}
 capi.kafka.password-file: {}
+capi.kafka.prefix: {}
 capi.kafka.replication: {default: '-1'}
 capi.kafka.sasl.mechanism: {default: SCRAM-SHA-512}
 capi.kafka.security-protocol: {}
@@ -89,6 +94,7 @@ capi.kafka.tls.ca: {}
 capi.kafka.tls.certificate: {}
 capi.kafka.tls.key: {}
 capi.kafka.username: {}
+capi.kubernetes.end-of-life: {}
 capi.leadership.candidate: {default: 'true'}
 capi.local.<part>.port: {default: 'kafka 19092, postgres 15432, simulator 14566, cluster-svc 18081, machine-svc 18082, controlplane-svc 18083, provider-aws 18084,
     provider-vsphere 18085, provider-azure 18086, provider-maas 18087, provider-docker 18088, bridge-svc 18089, gateway 16443'}
@@ -121,6 +127,9 @@ capi.mirror.registry.username: {}
 capi.mirror.topics: {}
 capi.monitoring.token-file: {}
 capi.oidc.ca-file: {}
+capi.oidc.cli-client-id: {}
+capi.oidc.cli-scopes: {default: offline_access}
+capi.oidc.cli-session-life: {default: 168H}
 capi.oidc.client-id: {}
 capi.oidc.client-secret-file: {}
 capi.oidc.groups-claim: {default: groups}

@@ -19,12 +19,27 @@ def options(description):
     parser.add_argument("-b", "--broker", default="127.0.0.1:19092")
     parser.add_argument("-X", dest="settings", action="append", default=[], metavar="KEY=VALUE",
                         help="a setting of librdkafka, such as security.protocol=ssl")
+    parser.add_argument("--kafka-prefix", default="", metavar="PREFIX",
+                        help="the management plane's capi.kafka.prefix, such as staging.")
     return parser
+
+
+class Connection(dict):
+    """The settings of librdkafka, and the prefix of the management plane's topics."""
+
+    prefix = ""
 
 
 def connection(arguments):
     settings = dict(setting.split("=", 1) for setting in arguments.settings)
-    return {"bootstrap.servers": arguments.broker, **settings}
+    kafka = Connection({"bootstrap.servers": arguments.broker, **settings})
+    kafka.prefix = getattr(arguments, "kafka_prefix", "")
+    return kafka
+
+
+def prefixed(kafka, name):
+    """The name in Kafka of a topic or a consumer group."""
+    return getattr(kafka, "prefix", "") + name
 
 
 def run(main):
@@ -38,8 +53,9 @@ def run(main):
 
 
 def open_topic(kafka, topic, only_new=False):
-    """Returns a consumer of all partitions, which commits no offsets."""
-    consumer = Consumer({"group.id": "capi-examples", "enable.auto.commit": False,
+    """Returns a consumer of all partitions, which commits no offsets. It adds the prefix."""
+    topic = prefixed(kafka, topic)
+    consumer = Consumer({"group.id": prefixed(kafka, "capi-examples"), "enable.auto.commit": False,
                          "enable.partition.eof": True, **kafka})
     found = consumer.list_topics(topic, TIMEOUT).topics[topic]
     if found.error:

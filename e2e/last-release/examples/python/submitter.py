@@ -11,6 +11,7 @@ import capi_topics
 
 # The fingerprint of ManifestSubmitted. Every release reads this schema.
 SUBMITTED = "e134b7c1f5325082"
+MANIFESTS = "capi.manifests.v1"
 
 
 def new_producer(kafka):
@@ -21,10 +22,10 @@ def new_producer(kafka):
         **kafka})
 
 
-def send(producer, key, value):
+def send(producer, key, value, topic=MANIFESTS):
     """Returns the partition and the offset of the record."""
     reports = []
-    producer.produce("capi.manifests.v1", value, key,
+    producer.produce(topic, value, key,
                      on_delivery=lambda _, message: reports.append(message))
     producer.flush()
     if reports[0].error():
@@ -75,7 +76,8 @@ def main():
     consumer = capi_topics.open_topic(kafka, "capi.manifests.results.v1", only_new=True)
     refused = False
     try:
-        position = send(new_producer(kafka), arguments.key, value)
+        position = send(new_producer(kafka), arguments.key, value,
+                        capi_topics.prefixed(kafka, MANIFESTS))
         for result in await_results(consumer, codec, arguments.key, position, arguments.timeout):
             refused |= result["outcome"] == "REFUSED"
             words = [result[field] for field in ("outcome", "kind", "name", "message")]
