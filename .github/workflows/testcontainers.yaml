@@ -20,4 +20,7 @@ jobs:
         distribution: temurin
         java-version: 25
         cache: maven
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
     - run: e2e/containers-lane --docker

@@ -13,9 +13,6 @@ jobs:
   quick:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    strategy:
-      matrix:
-        java: [17, 25]
     steps:
     - uses: actions/checkout@v5
       with:
@@ -23,8 +20,11 @@ jobs:
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: ${{ matrix.java }}
+        java-version: 25
         cache: maven
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
     - run: mvn -B -ntp verify
 
   daily:
@@ -53,6 +53,9 @@ jobs:
       with:
         micromamba-binary-path: /usr/local/bin/micromamba
         init-shell: none
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
     - run: .ci/run
       env:
         CAPI_TEST_TURN: ${{ github.run_number }}

@@ -37,7 +37,7 @@ final class DurationRecorder {
         Durations.FILE,
         table.rows().values().stream().filter(Durations.Row::measured).count(),
         table.rows().size());
-    Plan plan = new Plan(classes, table, "java");
+    Plan plan = new Plan(classes, table);
     for (int share = 0; share < Plan.SHARES; share++) {
       int seconds = table.estimate(plan.ci(share, List.of()).parts());
       System.out.printf(

@@ -59,11 +59,7 @@ public final class Lanes {
     this.words = words;
     mavenOptions = words.stream().filter(word -> word.startsWith("-D")).toList();
     turn = chosenTurn.isEmpty() ? turns.current() : Turns.parse(chosenTurn, "CAPI_TEST_TURN");
-    plan =
-        new Plan(
-            TestClass.findAll(ROOT),
-            Durations.read(Path.of(Durations.FILE)),
-            System.getenv("CAPI_TEST_OLDEST_JAVA"));
+    plan = new Plan(TestClass.findAll(ROOT), Durations.read(Path.of(Durations.FILE)));
     Inputs inputs =
         new Inputs(ROOT, new Git(ROOT).run("ls-files", "-z", "-co", "--exclude-standard"));
     String settings =

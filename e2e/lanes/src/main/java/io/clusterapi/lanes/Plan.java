@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Chooses the parts of a run. */
-record Plan(List<TestClass> classes, Durations durations, String oldestJava) {
+record Plan(List<TestClass> classes, Durations durations) {
   /** CI runs one of so many shares. Raise this when balanced shares take over 40 minutes. */
   static final int SHARES = 7;
 
@@ -24,7 +24,6 @@ record Plan(List<TestClass> classes, Durations durations, String oldestJava) {
   private static final String PAIRS = "e2e.pairs.PairsTest";
   private static final String RELEASED = "e2e.ReleasedStoreTest";
   private static final String REAL_CLUSTER = "e2e.real.RealClusterTest";
-  private static final String LIFE = "e2e.scenario.LifeTest";
   private static final String TRACING = "e2e.TracingTest";
   private static final String SIMULATION =
       "e2e/own-core e2e/own-network mvn -B -o -pl e2e surefire:test@simulated";
@@ -87,7 +86,7 @@ record Plan(List<TestClass> classes, Durations durations, String oldestJava) {
     List<TestClass> chosen = named(RELEASED, REAL_CLUSTER);
     chosen.addAll(select(test -> rotates(test) && turnsSinceShare(test, turn) == 0));
     chosen.addAll(added);
-    List<Part> parts = new ArrayList<>(List.of(pairs(turn % PAIR_SHARES, "-Pci"), oldestJdk()));
+    List<Part> parts = new ArrayList<>(List.of(pairs(turn % PAIR_SHARES, "-Pci")));
     parts.addAll(group(chosen, "-Pci -Dgroups=ci -Dtest.left-out=long", false));
     // With the longest parts first, both workers finish at about the same time.
     parts.sort(Comparator.comparingInt((Part part) -> durations.secondsOf(part)).reversed());
@@ -109,7 +108,7 @@ record Plan(List<TestClass> classes, Durations durations, String oldestJava) {
     List<Part> parts = new ArrayList<>();
     if (patterns.isEmpty()) {
       chosen.addAll(select(test -> fullSize || !test.tags().isEmpty()));
-      parts.addAll(List.of(daily(), oldestJdk(), containers()));
+      parts.addAll(List.of(daily(), containers()));
     }
     boolean withPairs = chosen.removeAll(named(PAIRS));
     // The short classes go first, since they find the most in a minute.
@@ -155,11 +154,6 @@ record Plan(List<TestClass> classes, Durations durations, String oldestJava) {
     String command = "%s %s -Dtest=PairsTest -Dcapi.simulation.share=%d";
     return Part.fixed(
         "pairs-" + share, command.formatted(SIMULATION, options, share), named(PAIRS), false);
-  }
-
-  private Part oldestJdk() {
-    String command = SIMULATION + " -Dtest=LifeTest -Djvm=" + oldestJava;
-    return Part.fixed("oldest-jdk", command, named(LIFE), false);
   }
 
   /** Classes with the same program share a JVM. */

@@ -28,7 +28,7 @@ class LanesTest {
 
   @BeforeAll
   static void read() throws IOException {
-    plan = new Plan(TestClass.findAll(ROOT), Durations.read(ROOT.resolve(Durations.FILE)), "java");
+    plan = new Plan(TestClass.findAll(ROOT), Durations.read(ROOT.resolve(Durations.FILE)));
   }
 
   @Test

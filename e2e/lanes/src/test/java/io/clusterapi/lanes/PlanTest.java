@@ -52,7 +52,7 @@ class PlanTest {
     List<TestClass> taken = new ArrayList<>();
     Durations table = TABLE;
     for (int turn = first; turn < first + Plan.SHARES; turn++) {
-      taken.addAll(run(new Plan(classes, table, "java"), turn, List.of()));
+      taken.addAll(run(new Plan(classes, table), turn, List.of()));
       table = table.update(new Durations(Map.of()), classes);
       classes.addAll(0, generate("Added" + turn, 100));
     }
@@ -61,7 +61,7 @@ class PlanTest {
 
   @Test
   void aChangedClassRunsInTheNextTurn() {
-    Plan plan = new Plan(CLASSES, TABLE, "java");
+    Plan plan = new Plan(CLASSES, TABLE);
     for (int turn = 1; turn <= Plan.SHARES; turn++) {
       for (TestClass changed : CLASSES) {
         assertThat(run(plan, turn, List.of(filesOf(List.of(changed))))).containsOnlyOnce(changed);
@@ -71,7 +71,7 @@ class PlanTest {
 
   @Test
   void changedClassesFillTheTimeAndTheRestStayListedUntilTheirShareHasRun() {
-    Plan plan = new Plan(CLASSES, withDaily(1900), "java");
+    Plan plan = new Plan(CLASSES, withDaily(1900));
     Set<TestClass> waiting = new HashSet<>(CLASSES);
     List<Set<String>> changes = new ArrayList<>(List.of(filesOf(CLASSES)));
     for (int turn = 1; turn <= Plan.SHARES; turn++) {
@@ -92,7 +92,7 @@ class PlanTest {
 
   @Test
   void aNewChangeGoesBeforeTheOlderOnesThatStillWait() {
-    Plan plan = new Plan(CLASSES, withDaily(1900), "java");
+    Plan plan = new Plan(CLASSES, withDaily(1900));
     for (TestClass changed : CLASSES) {
       assertThat(run(plan, 2, List.of(filesOf(List.of(changed)), filesOf(CLASSES))))
           .contains(changed);
@@ -102,7 +102,7 @@ class PlanTest {
   @Test
   void theRunStaysInTimeIfUnmeasuredClassesTakeThreeTimesTheirEstimate() {
     Durations table = withDaily(1900);
-    Plan.CiRun ci = new Plan(CLASSES, table, "java").ci(1, List.of(filesOf(CLASSES)));
+    Plan.CiRun ci = new Plan(CLASSES, table).ci(1, List.of(filesOf(CLASSES)));
     int excess = 2 * ci.added().stream().mapToInt(table::secondsOf).sum();
 
     assertThat(excess).isPositive();
@@ -111,7 +111,7 @@ class PlanTest {
 
   @Test
   void aRunWithoutSpareTimeStillTakesItsShare() {
-    Plan plan = new Plan(CLASSES, withDaily(2400), "java");
+    Plan plan = new Plan(CLASSES, withDaily(2400));
 
     assertThat(run(plan, 1, List.of(filesOf(CLASSES))))
         .isNotEmpty()
