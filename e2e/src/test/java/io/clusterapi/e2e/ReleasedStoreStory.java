@@ -17,6 +17,9 @@ enum ReleasedStoreStory {
   UPGRADE,
   RESTORE;
 
+  /** The migration after which no release up to 0.8 can use the tables. */
+  private static final String NO_EARLIER_BUILDS = "V18 no earlier builds";
+
   /** Takes the story, the release and an empty directory. */
   public static void main(String[] arguments) throws Exception {
     // The clients' threads would keep this JVM alive.
@@ -90,7 +93,8 @@ enum ReleasedStoreStory {
     ReleasedStore.assertEveryRecordIsReadable(store.startTrial());
     String plan = store.upgrade(0, "plan");
     assertThat(plan)
-        .contains("Clusters: %d, Machines: %d".formatted(release.clusters, release.machines));
+        .contains("Clusters: %d, Machines: %d".formatted(release.clusters, release.machines))
+        .contains(NO_EARLIER_BUILDS);
     if (release == StoredRelease.V0_1) {
       assertThat(plan).containsPattern("machine-svc +V1 +V2 first revision");
     }
@@ -100,7 +104,7 @@ enum ReleasedStoreStory {
       assertThat(store.upgrade(0, "plan")).isEqualTo(plan);
       store.upgrade(0, "apply");
     }
-    assertThat(store.upgrade(0, "plan")).doesNotContain("V2 first revision");
+    assertThat(store.upgrade(0, "plan")).doesNotContain("V2 first revision", NO_EARLIER_BUILDS);
 
     ApiClient api = store.connect();
     scale(api, "MachineDeployment", "demo-md-0", 3);

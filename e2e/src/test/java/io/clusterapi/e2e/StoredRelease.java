@@ -12,9 +12,10 @@ public enum StoredRelease {
   V0_4("86deccd", "2026-12-29T11:14:00Z", 139, 5, 13),
   V0_5("e9adfd5", "2027-01-01T12:30:00Z", 141, 5, 13),
   V0_6("115884d", "2027-01-02T14:57:00Z", 180, 6, 15),
-  V0_7("e8fbee0", "2027-01-04T16:15:00Z", 180, 6, 15);
+  V0_7("e8fbee0", "2027-01-04T16:15:00Z", 180, 6, 15),
+  V0_8("51dca3d", "2027-01-09T21:10:00Z", 180, 6, 15);
 
-  static final StoredRelease NEWEST = V0_7;
+  static final StoredRelease NEWEST = V0_8;
 
   private final String commit;
   public final Instant storedAt;

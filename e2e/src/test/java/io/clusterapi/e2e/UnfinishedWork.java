@@ -33,7 +33,9 @@ final class UnfinishedWork {
           StoredRelease.V0_6,
           "2027-12-01T22:54:55Z",
           StoredRelease.V0_7,
-          "2027-12-04T00:11:21Z");
+          "2027-12-04T00:11:21Z",
+          StoredRelease.V0_8,
+          "2027-12-09T05:07:05Z");
 
   private static final String OPERATIONS = "operations.clusterapi.io/v1alpha1";
   private static final String NAMESPACE = "default";

@@ -92,10 +92,22 @@ class ReleasedManifestsTest {
     demo.awaitReady(1, 2).deleteAndAwaitGone(linux);
   }
 
-  /** They have placeholders for the user's bucket and cluster. The tutorial applies the others. */
+  /**
+   * They need the user's bucket, cluster or workloads, or hold rollouts. The tutorial applies the
+   * others.
+   */
   @ParameterizedTest
-  @ValueSource(strings = {"snapshots/s3-store.yaml", "snapshots/import.yaml"})
-  void anExampleWithPlaceholdersPassesADryRun(String file) {
+  @ValueSource(
+      strings = {
+        "snapshots/s3-store.yaml",
+        "snapshots/import.yaml",
+        "maintenance-window.yaml",
+        "patching-policy.yaml",
+        "workload-checks/deployments.yaml",
+        "workload-checks/longhorn.yaml",
+        "workload-checks/rook-ceph.yaml"
+      })
+  void anExamplePassesADryRun(String file) {
     List<String> results = new ArrayList<>();
     example(file).tryOut(stack.api(), results::add);
 
