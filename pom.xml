@@ -78,8 +78,7 @@
     <snappy.version>1.1.10.13</snappy.version>
     <jose4j.version>0.9.7</jose4j.version>
     <kafka.version>4.4.0</kafka.version>
-    <!-- Avro 1.12.2 rejects generated classes unless the JVM trusts them, which breaks the programs that use capi-schemas. -->
-    <avro.version>1.12.1</avro.version>
+    <avro.version>1.12.2</avro.version>
     <!-- Newer than the version in Quarkus' BOM, with which workload-client cannot share one HTTP/2 connection. -->
     <fabric8.version>7.9.0</fabric8.version>
     <!-- The newest version in which the modules for EKS, IAM, load balancers and Auto Scaling resolve. -->

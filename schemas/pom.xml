@@ -19,7 +19,7 @@
     <plugin><groupId>org.apache.avro</groupId><artifactId>avro-maven-plugin</artifactId>
       <executions><execution><phase>generate-sources</phase><goals><goal>idl</goal></goals>
         <configuration><sourceDirectory>${project.basedir}/src/main/avro</sourceDirectory><stringType>String</stringType><enableDecimalLogicalType>true</enableDecimalLogicalType>
-          <templateDirectory>${project.basedir}/src/main/avro-templates/</templateDirectory></configuration></execution></executions></plugin>
+          <recordSpecificClass>io.clusterapi.events.TrustedRecord</recordSpecificClass></configuration></execution></executions></plugin>
     <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
   </plugins></build>
   <profiles>
