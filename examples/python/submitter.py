@@ -42,8 +42,6 @@ def await_results(consumer, codec, key, position, seconds):
         if message is None or capi_topics.is_end(message) or message.key() != key.encode():
             continue
         result = codec.decode(message.value())
-        if "total" not in result:
-            sys.exit("The manifest was sent, but a gateway before 0.6 does not count its results.")
         if (result["partition"], result["offset"]) == position and result["index"] not in seen:
             seen.add(result["index"])
             yield result

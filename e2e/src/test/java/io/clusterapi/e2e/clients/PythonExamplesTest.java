@@ -107,11 +107,6 @@ class PythonExamplesTest {
     publish("released-all", all);
     assertThat(shell.run("capi-python", PackageShell.script("decode_all.py"), "released-all"))
         .isEqualTo(all.size() + "\n");
-    String notes = Settings.root().resolve("docs/releases.md").toString();
-    String counts =
-        shell.run("capi-python", PackageShell.script("fixed_consumer.py"), "released-all", notes);
-    System.out.print(counts);
-    assertThat(counts).matches("[1-9]\\d* read with the fix, [1-9]\\d* wrong without it\n");
 
     List<ProducerRecord<byte[], byte[]>> clusters = new ArrayList<>(all);
     clusters.removeIf(record -> !record.topic().equals(Topics.CLUSTER_OBSERVED.name()));

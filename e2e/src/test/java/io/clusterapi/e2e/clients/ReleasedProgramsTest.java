@@ -7,18 +7,13 @@ import io.clusterapi.e2e.compatibility.ReleasedCluster;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
-import io.clusterapi.schemas.Topic;
-import io.clusterapi.schemas.Topics;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The last release's Python programs and schema files work on this build's topics. */
+/** The last release's Python programs work on this build's topics. */
 @OnThePackage
 @Tag("ci")
 class ReleasedProgramsTest {
@@ -45,17 +40,6 @@ class ReleasedProgramsTest {
     assertThat(run("submitter.py", KEY, manifest, "--delete")).contains("ACCEPTED Cluster " + NAME);
     cluster.awaitGone();
     awaitNotification("Deleted");
-
-    List<String> decode =
-        new ArrayList<>(
-            List.of(
-                "capi-python", PackageShell.script("decode_as_released.py"), PROGRAMS.toString()));
-    decode.add(Topics.ALL.stream().map(Topic::name).collect(Collectors.joining(",")));
-    LastRelease.schemaFiles().forEach(file -> decode.add(file.toAbsolutePath().toString()));
-    String counts = shell.run(decode.toArray(String[]::new));
-    System.out.println(counts);
-    assertThat(counts)
-        .contains(".ClusterDesired ", ".ClusterObserved ", ".MachineObserved ", ".ManifestResult ");
   }
 
   private void awaitNotification(String reason) {

@@ -51,7 +51,7 @@ public final class LastRelease {
   }
 
   /** The Avro schemas with which the release wrote its records. */
-  public static List<Path> schemaFiles() {
+  static List<Path> schemaFiles() {
     Path all = Settings.root().resolve("schemas/src/main/resources/META-INF/schemas/released");
     return Manual.text(DIRECTORY.resolve("schemas.txt")).lines().map(all::resolve).toList();
   }
@@ -65,14 +65,27 @@ public final class LastRelease {
     return parse(Manual.text(MANIFESTS.resolve(name + ".yaml")));
   }
 
-  /** What this build prints for the command and values of a released manifest. */
-  static Bundle regenerate(String name) {
+  /** The arguments with which the release generated a manifest. */
+  static String arguments(String name) {
     String text = Manual.text(MANIFESTS.resolve(name + ".yaml"));
-    return parse(generate(text.substring(COMMAND.length(), text.indexOf('\n'))));
+    return text.substring(COMMAND.length(), text.indexOf('\n'));
   }
 
-  /** Runs this build's clusterctl without an API, so a manifest includes its ClusterClass. */
+  /** What this build prints for the command and values of a released manifest. */
+  static Bundle regenerate(String name) {
+    return parse(generate(arguments(name)));
+  }
+
   static String generate(String arguments) {
+    Output output = run(arguments);
+    assertThat(output.exitCode()).as("%s: %s", arguments, output.err()).isZero();
+    return output.out();
+  }
+
+  record Output(int exitCode, String out, String err) {}
+
+  /** Runs this build's clusterctl without an API, so a manifest includes its ClusterClass. */
+  static Output run(String arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Terminal terminal =
@@ -84,10 +97,8 @@ public final class LastRelease {
             Map.of("KUBECONFIG", DIRECTORY.resolve("no-kubeconfig").toString()),
             DIRECTORY,
             Clock.systemUTC());
-    assertThat(Clusterctl.run(terminal, arguments.split(" ")))
-        .as("%s: %s", arguments, err)
-        .isZero();
-    return out.toString();
+    int exitCode = Clusterctl.run(terminal, arguments.split(" "));
+    return new Output(exitCode, out.toString(), err.toString());
   }
 
   /** Builds the release's clusterctl from Git's history, and returns the program's directory. */

@@ -5,6 +5,8 @@ import io.clusterapi.e2e.documents.Manual;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.schemas.ReleasedSchemas;
+import io.clusterapi.schemas.Topics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +35,9 @@ final class ReleaseRecorder {
     }
     write(
         "schemas.txt",
-        AvroLayout.current().values().stream()
+        Topics.recordClasses()
+            .map(ReleasedSchemas::schemaOf)
+            .distinct()
             .map(
                 schema ->
                     "%s-%016x.avsc\n"

@@ -33,8 +33,14 @@ public record ReleasedCluster(ApiClient api, String name) {
     await().untilAsserted(this::assertSettled);
   }
 
-  /** No event tells that a rollout will not begin, so it observes the cluster for a while. */
+  /**
+   * No event tells that a rollout will not begin, so it observes the cluster for a while. If the
+   * release notes list a change of the template, its users take the listed step instead.
+   */
   public void assertThatRegenerationReplacesNoMachine() {
+    if (ReleaseNotes.read().accepts(TemplateComparison.nameTemplate(name))) {
+      return;
+    }
     List<String> machines = machineUids();
     LastRelease.regenerate(name).apply(api, System.out::println);
     await().during(Duration.ofSeconds(15)).untilAsserted(this::assertSettled);

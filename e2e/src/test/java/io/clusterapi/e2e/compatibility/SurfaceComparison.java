@@ -13,26 +13,38 @@ import java.util.TreeSet;
 final class SurfaceComparison {
   private SurfaceComparison() {}
 
-  /** One line for each break, which begins with its path. */
-  static List<String> findBreaks(String path, JsonNode released, JsonNode current) {
+  /**
+   * @param area a key of {@link PublicSurface#read}, whose values are compared
+   */
+  static List<Break> findBreaks(String area, JsonNode released, JsonNode current) {
+    return findBreaks(area, List.of(), released, current);
+  }
+
+  private static List<Break> findBreaks(
+      String area, List<String> path, JsonNode released, JsonNode current) {
     Set<String> keys = new TreeSet<>();
     released.fieldNames().forEachRemaining(keys::add);
     current.fieldNames().forEachRemaining(keys::add);
-    List<String> breaks = new ArrayList<>();
+    List<Break> breaks = new ArrayList<>();
     for (String key : keys) {
       JsonNode before = released.path(key);
       JsonNode after = current.path(key);
-      String child = (path + (key.matches("[.\\[].*") ? "" : " ") + key).strip();
+      List<String> child = InterfaceNames.append(path, key);
       if (before.isObject() && after.isObject()) {
-        breaks.addAll(findBreaks(child, before, after));
+        breaks.addAll(findBreaks(area, child, before, after));
       } else if (before.isObject()) {
-        breaks.add(child + ": removed");
+        breaks.add(new Break(show(child) + ": removed", InterfaceNames.of(area, child)));
       } else if (key.equals("required")) {
-        subtract(after, before).stream()
-            .filter(item -> !narrowsPermission(item, before))
-            .forEach(item -> breaks.add(path + ": newly requires " + item));
+        for (String item : subtract(after, before)) {
+          if (!narrowsPermission(item, before)) {
+            String description = show(path) + ": newly requires " + item;
+            breaks.add(new Break(description, InterfaceNames.ofRequired(area, path, item)));
+          }
+        }
       } else if (!after.isObject() && !isCompatible(key, before, after)) {
-        breaks.add("%s: %s changed from %s to %s".formatted(path, key, show(before), show(after)));
+        String description =
+            "%s: %s changed from %s to %s".formatted(show(path), key, show(before), show(after));
+        breaks.add(new Break(description, InterfaceNames.of(area, path)));
       }
     }
     return breaks;
@@ -65,6 +77,10 @@ final class SurfaceComparison {
   private static List<String> subtract(JsonNode list, JsonNode other) {
     List<String> others = other.valueStream().map(JsonNode::asText).toList();
     return list.valueStream().map(JsonNode::asText).filter(item -> !others.contains(item)).toList();
+  }
+
+  private static String show(List<String> path) {
+    return String.join(" ", path).replaceAll(" (?=[.\\[])", "");
   }
 
   private static String show(JsonNode value) {
