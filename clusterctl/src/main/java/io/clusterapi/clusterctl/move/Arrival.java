@@ -198,12 +198,6 @@ final class Arrival {
   }
 
   private void noteHold(MoveEntry order) {
-    if (target.switchedOff().all().contains(Features.HELD_ORDERS)) {
-      problems.add(
-          ("%s must be held in the target until you release it, which needs feature level %d in"
-                  + " the target.\nRun clusterctl upgrade level %2$d there.")
-              .formatted(order.key(), Features.HELD_ORDERS.level()));
-    }
     notes.add(
         ("Warning: %s will be held in the target, because it may have been canceled since the"
                 + " export.\n  %s")

@@ -193,11 +193,11 @@ class UpstreamMoverTest {
 
   @Test
   void aFieldAboveTheTargetsFeatureLevelStopsTheMove() {
-    plane.switchOff(Feature.field(2, "KubeadmConfig", "spec.files.contentFrom"));
+    plane.switchOff(Feature.field(6, "KubeadmConfig", "spec.files.contentFrom"));
 
     assertThatThrownBy(this::takeOver)
         .hasMessageContaining(
-            "KubeadmConfig team/web-cp-q8z4n uses the field spec.files.contentFrom, which needs feature level 2");
+            "KubeadmConfig team/web-cp-q8z4n uses the field spec.files.contentFrom, which needs feature level 6");
 
     assertUntouched();
   }

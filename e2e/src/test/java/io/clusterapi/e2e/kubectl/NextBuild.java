@@ -174,7 +174,11 @@ final class NextBuild {
     addSource(
         "Features",
         change(
-            read(MODEL + "feature/Features.java"), "OF_CORE =\\s+List.of\\(", "$0" + added + ", "));
+            read(MODEL + "feature/Features.java"),
+            "(OF_CORE =\\s+)(List.of\\([^;]*);",
+            "$1Stream.concat(Stream.of("
+                + added
+                + "), $2.stream().map(Feature.class::cast)).toList();"));
   }
 
   private void addEventFields() throws IOException {

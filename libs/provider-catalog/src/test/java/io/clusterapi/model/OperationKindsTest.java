@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.admission.gate.Admission;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.ProgressStatus;
@@ -25,10 +24,9 @@ class OperationKindsTest {
 
   @ParameterizedTest
   @MethodSource("kinds")
-  void aKindHasAFeatureLevelAndIsSharedUnlessItNamesACluster(Kind kind) {
+  void aKindIsSharedUnlessItNamesACluster(Kind kind) {
     ObjectNode object = object(kind);
 
-    assertThat(Features.BUILT_IN.findAdded(kind.kind(), object, Optional.empty())).isPresent();
     Schemas.of(kind).prune(object);
     assertThat(OperationKinds.isShared(kind.kind()))
         .isNotEqualTo(object.path("spec").has("clusterName"));

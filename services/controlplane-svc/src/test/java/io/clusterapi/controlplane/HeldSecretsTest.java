@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.controlplane.config.ControlPlaneService;
 import io.clusterapi.loop.runtime.TestCluster;
-import io.clusterapi.model.feature.Features;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import org.junit.jupiter.api.Test;
 
 class HeldSecretsTest {
   @Test
-  void aHeldSecretIsWatchedUntilTheFeatureLevelFalls() {
+  void aHeldSecretIsWatched() {
     TestCluster namespace = new TestCluster(new ControlPlaneService(), "team", "");
     Secret secret =
         namespace.put(
@@ -26,9 +25,5 @@ class HeldSecretsTest {
 
     assertThat(namespace.reconcile().watchRequests().get(secret.getMetadata().getUid()))
         .containsKey("users");
-
-    namespace.setLevel(Features.FIRST_LEVEL);
-    assertThat(namespace.reconcile().reasons()).contains("Released");
-    assertThat(namespace.all(Secret.class)).isEmpty();
   }
 }

@@ -88,7 +88,7 @@ class AzureWindowsTest extends OnSimulator<AzureFixture> {
   }
 
   @Test
-  void nothingIsMadeForAControlPlaneAWrongAnnotationOrALowerLevel() {
+  void nothingIsMadeForAControlPlaneOrAWrongAnnotation() {
     ProviderRun run = cluster();
     run.provision("cp-0", true, "");
     untilSaid(run, "spec.osDisk.osType: Windows is not supported for a control plane");
@@ -98,10 +98,6 @@ class AzureWindowsTest extends OnSimulator<AzureFixture> {
         run.object(AzureMachine.class, WORKER),
         next -> next.getMetadata().getAnnotations().put("runtime", "docker"));
     untilSaid(run, "metadata.annotations.runtime");
-
-    run.provision("stored", false, "");
-    run.snapshot().setLevel(3);
-    untilSaid(run, "not available until the management plane is upgraded to feature level 4");
 
     assertThat(made("Microsoft.Network/networkInterfaces")).isZero();
   }

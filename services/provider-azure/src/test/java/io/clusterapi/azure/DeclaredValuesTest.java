@@ -235,18 +235,13 @@ class DeclaredValuesTest extends OnSimulator<AzureFixture> {
     run.until("the cluster is gone", run::gone);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "3, not available until the management plane is upgraded to feature level 4",
-    "4, other/id is missing"
-  })
-  void anIdentityOfAnotherNamespaceIsLookedUpFromLevelFour(int level, String message) {
+  @Test
+  void anIdentityOfAnotherNamespaceIsLookedUp() {
     HasMetadata[] file = file(TWO_SUBNETS);
     ((AzureCluster) file[1]).getSpec().identityRef.namespace = "other";
     ProviderRun run = run(file);
-    run.snapshot().setLevel(level);
 
-    untilSaid(run, message);
+    untilSaid(run, "other/id is missing");
 
     assertThat(cloud.simulator().faults().calls()).isEmpty();
   }

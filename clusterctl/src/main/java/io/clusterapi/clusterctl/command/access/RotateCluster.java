@@ -2,7 +2,6 @@ package io.clusterapi.clusterctl.command.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.command.options.OperationOptions;
@@ -207,16 +206,7 @@ final class RotateCluster implements Runnable {
                 .addObject()
                 .put("target", target)
                 .put("secretName", secret));
-    String name;
-    try {
-      name = order.create(spec.deepCopy().put("clusterUID", clusterUid), Map.of());
-    } catch (ApiFailure refusal) {
-      if (!refusal.getMessage().contains("spec.clusterUID")) {
-        throw refusal;
-      }
-      // A plane below feature level 3 lacks the field.
-      name = order.create(spec, Map.of());
-    }
+    String name = order.create(spec.put("clusterUID", clusterUid), Map.of());
     terminal.out().println("The rotation replaces: " + String.join(", ", keys));
     return name;
   }

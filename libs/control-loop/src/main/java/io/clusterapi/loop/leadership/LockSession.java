@@ -1,6 +1,7 @@
 package io.clusterapi.loop.leadership;
 
 import io.clusterapi.loop.database.Database;
+import io.clusterapi.model.feature.Features;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -42,7 +43,8 @@ final class LockSession {
   private static final String READ =
       "select current_setting('transaction_read_only')::boolean, l.term, s.epoch, s.round,"
           + " coalesce((select id from move where not ended), ''), c.revision,"
-          + " coalesce(f.feature_level, 1), p.number, p.term, p.asked, p.round"
+          + " coalesce(f.feature_level, %d),".formatted(Features.FIRST_LEVEL)
+          + " p.number, p.term, p.asked, p.round"
           + " from leadership l, sharing s, compatibility f, clock c"
           + " left join partition_owner p on true";
 

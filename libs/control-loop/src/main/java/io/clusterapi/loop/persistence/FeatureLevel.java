@@ -94,7 +94,8 @@ public class FeatureLevel {
   }
 
   public Uni<Integer> read() {
-    return pool.query("select coalesce(feature_level, 1) from compatibility")
+    return pool.query(
+            "select coalesce(feature_level, %d) from compatibility".formatted(Features.FIRST_LEVEL))
         .execute()
         .map(rows -> rows.iterator().next().getInteger(0))
         .invoke(this::notice);

@@ -38,11 +38,6 @@ public interface ClusterSnapshot {
     return Features.BUILT_IN.newestLevel();
   }
 
-  /** Whether planners may write {@link Features#PROGRESS}. */
-  default boolean reportsProgress() {
-    return featureLevel() >= Features.PROGRESS.level();
-  }
-
   /** Own objects of this kind in this cluster, sorted by name. */
   <T extends HasMetadata> List<T> all(Class<T> type);
 

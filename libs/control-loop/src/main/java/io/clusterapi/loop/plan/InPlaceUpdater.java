@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.planning.ChildNames;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -66,8 +65,7 @@ public final class InPlaceUpdater {
   }
 
   public static boolean exists(ClusterSnapshot snapshot) {
-    return snapshot.featureLevel() >= Features.IN_PLACE_UPDATES.level()
-        && !name(snapshot).isEmpty();
+    return !name(snapshot).isEmpty();
   }
 
   /**

@@ -26,7 +26,6 @@ import io.clusterapi.loop.runtime.snapshot.WorkingSnapshot;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.planning.ManualClock;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Reason;
@@ -64,7 +63,6 @@ public class TestCluster extends ForwardingSnapshot {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   private boolean wordsWait;
-  private int level = Features.BUILT_IN.newestLevel();
   private Set<String> waiting = Set.of();
 
   private enum LoopReason implements Reason {
@@ -180,11 +178,6 @@ public class TestCluster extends ForwardingSnapshot {
 
   public void advance(Duration by) {
     clock.advance(by);
-  }
-
-  /** Sets the feature level of the next reconciliations. */
-  public void setLevel(int level) {
-    this.level = level;
   }
 
   /** A user creates an object, or replaces it if it is there. Answers what is stored. */
@@ -326,7 +319,7 @@ public class TestCluster extends ForwardingSnapshot {
   /** One turn with all that may cause it. */
   public Reconciliation reconcile(
       List<Effect> given, List<Object> changes, Set<String> uids, boolean everything) {
-    WorkingSnapshot working = working().atLevel(level);
+    WorkingSnapshot working = working();
     PlanningRound round = new PlanningRound(definition, controllers, working);
     List<GoneOwner> goneOwners = gone.stream().map(GoneOwner::justNow).toList();
     gone.clear();

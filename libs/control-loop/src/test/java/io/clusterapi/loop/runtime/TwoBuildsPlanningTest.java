@@ -74,16 +74,16 @@ class TwoBuildsPlanningTest {
   void aPlanWaitsAsAWholeForTheLevelOfItsCommandOrField() {
     for (Feature feature :
         List.of(
-            Feature.command(2, "DiscardBootstrap"),
-            Feature.field(2, "Machine", "spec.providerID"))) {
-      Transition waiting = plan(1, feature);
+            Feature.command(6, "DiscardBootstrap"),
+            Feature.field(6, "Machine", "spec.providerID"))) {
+      Transition waiting = plan(5, feature);
 
       assertThat(waiting.commands()).isEmpty();
       ObjectNode machine = waiting.resources().get(0).object();
       assertThat(machine.path("spec").has("providerID")).isFalse();
       assertThat(machine.at("/status/conditions/0/message").asText())
-          .contains(feature + " needs feature level 2", "clusterctl upgrade level 2");
-      assertThat(plan(2, feature).commands()).hasSize(1);
+          .contains(feature + " needs feature level 6", "clusterctl upgrade level 6");
+      assertThat(plan(6, feature).commands()).hasSize(1);
     }
   }
 

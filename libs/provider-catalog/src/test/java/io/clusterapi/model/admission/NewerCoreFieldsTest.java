@@ -7,9 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.Yaml;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.core.InlineTemplate;
-import io.clusterapi.model.feature.Feature;
-import io.clusterapi.model.feature.Features;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,9 +66,6 @@ class NewerCoreFieldsTest {
     holder.remove("template");
     assertThat(Objects.refusals(inline, edited)).isEmpty();
     assertThat(Objects.refusals(edited, inline)).isEmpty();
-    assertThat(Features.BUILT_IN.findAdded("ClusterClass", inline, Optional.of(edited)))
-        .map(Feature::level)
-        .contains(5);
 
     holder.remove("templateRef");
     assertThat(Objects.refusals(edited)).anyMatch(error -> error.contains(path + ".templateRef"));

@@ -8,9 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.conversion.Durations;
-import io.clusterapi.model.feature.Feature;
-import io.clusterapi.model.feature.Features;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,30 +39,21 @@ class WrittenValuesTest {
       quoteCharacter = '"',
       textBlock =
           """
-          DeletionRequest        | spec.gracePeriod      | 7d    | 168h
-          EtcdSnapshotSchedule   | spec.every            | 1d12h | 36h
-          RolloutPolicy          | spec.progressDeadline | 1d    | 24h
-          RolloutPolicy          | spec.stages           | [{name: a, clusterSelector: {}, soak: 2d}] | [{name: a, clusterSelector: {}, soak: 48h}]
-          MaintenanceWindow      | spec.windows          | [{start: '02:00', duration: 7d}] | [{start: '02:00', duration: 168h}]
-          MaintenanceWindow      | spec.windows          | [{start: '2:00', duration: 1h}]  | [{start: '02:00', duration: 1h}]
-          VSphereMachine         | spec.os               | linux | Linux
-          VSphereVM              | spec.os               | ubuntu | Linux
-          VSphereMachineTemplate | spec.template.spec.os | linux | Linux
+          DeletionRequest        | spec.gracePeriod      | 7d
+          EtcdSnapshotSchedule   | spec.every            | 1d12h
+          RolloutPolicy          | spec.progressDeadline | 1d
+          RolloutPolicy          | spec.stages           | [{name: a, clusterSelector: {}, soak: 2d}]
+          MaintenanceWindow      | spec.windows          | [{start: '02:00', duration: 7d}]
+          MaintenanceWindow      | spec.windows          | [{start: '2:00', duration: 1h}]
+          VSphereMachine         | spec.os               | linux
+          VSphereVM              | spec.os               | ubuntu
+          VSphereMachineTemplate | spec.template.spec.os | linux
           """)
-  void aNewSpellingIsStoredAsWrittenOnceNoOlderProcessRuns(
-      String kind, String path, String value, String released) {
+  void aNewSpellingIsStoredAsWritten(String kind, String path, String value) {
     ObjectNode manifest = with(kind, path, value);
     ObjectNode stored = create(manifest).object();
 
     assertThat(Trees.at(stored, path)).isEqualTo(Trees.at(manifest, path));
-    assertThat(findAboveRelease(stored)).isPresent();
-    assertThat(findAboveRelease(create(with(kind, path, released)).object())).isEmpty();
-  }
-
-  private static Optional<Feature> findAboveRelease(ObjectNode object) {
-    return Features.BUILT_IN
-        .above(2)
-        .findAdded(object.path("kind").asText(), object, Optional.empty());
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.rollout.ImageReport;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.planning.Note;
@@ -32,10 +31,6 @@ public final class ImageReporter<C extends HasMetadata> implements ClusterPlanne
     this.pools = pools;
   }
 
-  static boolean isEnabled(ClusterSnapshot snapshot) {
-    return snapshot.featureLevel() >= Features.IMAGE_REPORTS.level();
-  }
-
   static Map<String, String> annotationsOfCluster(ClusterSnapshot snapshot) {
     return snapshot
         .view(ClusterDesired.class)
@@ -53,7 +48,7 @@ public final class ImageReporter<C extends HasMetadata> implements ClusterPlanne
 
   @Override
   public List<Effect> plan(ClusterSnapshot snapshot) {
-    Optional<C> cluster = machines.infrastructure(snapshot).filter(any -> isEnabled(snapshot));
+    Optional<C> cluster = machines.infrastructure(snapshot);
     if (cluster.isEmpty()
         || Marks.deleting(cluster.get())
         || Marks.paused(cluster.get(), snapshot.view(ClusterDesired.class))) {

@@ -49,9 +49,6 @@ final class MachineImages<M extends HasMetadata, C extends HasMetadata> {
   /** Empty if the provider cannot look the image up. */
   Optional<ImageUse> find(
       M machine, HostContext<C> context, Parts parts, ClusterSnapshot snapshot) {
-    if (!ImageReporter.isEnabled(snapshot)) {
-      return Optional.empty();
-    }
     Map<String, String> copy =
         snapshot
             .view(MachineDesired.class, "Machine", context.request().machine())

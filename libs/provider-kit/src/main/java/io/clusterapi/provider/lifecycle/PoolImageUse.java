@@ -23,9 +23,7 @@ record PoolImageUse(ImageUse use, PoolImages shown) {
   static <P extends HasMetadata, C extends HasMetadata> Optional<PoolImageUse> find(
       InfraPoolController<P, C> controller, P pool, Parts parts, ClusterSnapshot snapshot) {
     Optional<C> cluster = controller.infrastructure(snapshot);
-    if (!ImageReporter.isEnabled(snapshot)
-        || cluster.isEmpty()
-        || !Marks.hasFinalizer(pool, controller.finalizer())) {
+    if (cluster.isEmpty() || !Marks.hasFinalizer(pool, controller.finalizer())) {
       return Optional.empty();
     }
     return InfraPoolController.request(pool, snapshot)

@@ -8,7 +8,6 @@ import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.UsedObject;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.usage.Need;
 import io.clusterapi.model.usage.ObjectReferences;
 import io.clusterapi.model.usage.ObjectUser;
@@ -81,8 +80,7 @@ public final class DeletionGuard {
         .findUsers(object)
         .chain(
             direct ->
-                findServices(object, forced)
-                    .chain(asked -> ask(asked, object, lenient))
+                ask(findServices(object, forced), object, lenient)
                     .map(answers -> decide(object, direct, answers, forced)));
   }
 
@@ -119,8 +117,7 @@ public final class DeletionGuard {
                 HoldReason.UsersChanged, "the list of objects that use this object has changed"));
     List<Note> released = List.of(new Note(HoldReason.Released, "no cluster uses it anymore"));
     if (RetainedTemplates.isRetained(held)) {
-      return findServices(held, false)
-          .chain(asked -> ask(asked, held, false))
+      return ask(findServices(held, false), held, false)
           .map(Answers::users)
           .chain(
               users ->
@@ -133,24 +130,15 @@ public final class DeletionGuard {
             .flatMap(name -> ProviderCatalog.named(name).stream())
             .map(ProviderDescriptor::owner)
             .toList();
-    return ifCredentialsAreHeld(holders)
-        .chain(asked -> ask(asked, held, false))
+    return ask(holders, held, false)
         .map(answers -> Holds.apply(held, answers.byService(), age))
         .chain(next -> store.replace(held, next, Holds.isHeld(next) ? changed : released));
   }
 
-  private Uni<List<Owner>> findServices(StoredResource object, boolean forced) {
-    List<Owner> all = ObjectReferences.findServices(object.kind(), object.object());
-    if (all.isEmpty() || !isCredential(object)) {
-      return Uni.createFrom().item(all);
-    }
-    return forced ? Uni.createFrom().item(List.of()) : ifCredentialsAreHeld(all);
-  }
-
-  private Uni<List<Owner>> ifCredentialsAreHeld(List<Owner> providers) {
-    return store
-        .readFeatureLevel()
-        .map(level -> level < Features.HELD_CREDENTIALS.level() ? List.of() : providers);
+  private static List<Owner> findServices(StoredResource object, boolean forced) {
+    return forced && isCredential(object)
+        ? List.of()
+        : ObjectReferences.findServices(object.kind(), object.object());
   }
 
   private static boolean isCredential(StoredResource object) {

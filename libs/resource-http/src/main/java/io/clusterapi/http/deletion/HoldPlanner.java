@@ -5,12 +5,9 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
-import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.usage.Usage;
 import io.clusterapi.model.usage.UsageMarks;
-import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -43,7 +40,7 @@ public final class HoldPlanner implements ClusterPlanner {
       if (kind.type() == Secret.class || Usage.isIdentity(kind)) {
         snapshot.all(kind.type()).stream()
             .filter(HoldPlanner::isHeld)
-            .forEach(held -> effects.add(plan(kind, held, snapshot.featureLevel())));
+            .forEach(held -> effects.add(watch(kind, held)));
       } else if (Usage.isTemplate(kind) && snapshot.key().isShared()) {
         snapshot.all(kind.type()).forEach(template -> effects.addAll(watchIfRetained(template)));
       }
@@ -56,15 +53,6 @@ public final class HoldPlanner implements ClusterPlanner {
     return isRetained(template)
         ? List.of(watch(Kinds.of(template.getClass()), template))
         : List.of();
-  }
-
-  private static Effect plan(Kind kind, HasMetadata held, int level) {
-    if (level < Features.HELD_CREDENTIALS.level()) {
-      return new Effect.Update(
-          Mapper.fromTree(Holds.release(Mapper.toTree(held)), kind.type()),
-          new Note(HoldReason.Released, "the feature level was lowered"));
-    }
-    return watch(kind, held);
   }
 
   private static Effect watch(Kind kind, HasMetadata held) {

@@ -12,7 +12,6 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.UsedObject;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.usage.ObjectUser;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,11 +53,6 @@ class DeletionGuardTest {
                       : List.of());
   private final DeletionGuard guard = new DeletionGuard(store, clusters, this::ask);
   private boolean providersDown;
-
-  @BeforeEach
-  void raiseLevel() {
-    store.setFeatureLevel(Features.HELD_CREDENTIALS.level());
-  }
 
   @ParameterizedTest
   @CsvSource(
@@ -235,13 +228,6 @@ class DeletionGuardTest {
     assertThat(asked).isEmpty();
     assertThat(find(delete(put("Secret", "team", "keys", AWS_KEYS)))).isEmpty();
     assertThat(asked).containsExactly("aws");
-  }
-
-  @Test
-  void nothingIsHeldWhileAnOlderBuildMayReturn() throws IOException {
-    store.setFeatureLevel(Features.FIRST_LEVEL);
-
-    assertThat(find(delete(putUsedSecret()))).isEmpty();
   }
 
   @ParameterizedTest

@@ -8,7 +8,6 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedObject;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.usage.ObjectUser;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
@@ -92,7 +91,6 @@ public final class ApiServer implements AutoCloseable {
 
   /** From here on, each identity and each Secret with credentials has this user. */
   public void useCredentials(ObjectUser user) {
-    store.setFeatureLevel(Features.HELD_CREDENTIALS.level());
     credentialUsers = List.of(user);
   }
 

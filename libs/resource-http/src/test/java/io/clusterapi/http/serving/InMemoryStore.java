@@ -14,7 +14,6 @@ import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.persistence.TextPage;
 import io.clusterapi.loop.persistence.history.EventLog;
 import io.clusterapi.model.Kind;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.planning.Note;
 import io.smallrye.mutiny.Multi;
@@ -62,16 +61,6 @@ public final class InMemoryStore implements ResourceStore, EventLog {
   private RuntimeException away;
   private int reads;
   private final Fence fence = new Fence();
-  private volatile int featureLevel = Features.FIRST_LEVEL;
-
-  public void setFeatureLevel(int level) {
-    featureLevel = level;
-  }
-
-  @Override
-  public Uni<Integer> readFeatureLevel() {
-    return Uni.createFrom().item(featureLevel);
-  }
 
   /** Begins or ends a move of the namespace {@code default}. */
   public void setMoving(boolean moving) {

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.order.Orders;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -49,7 +48,6 @@ class ResourceApiTest extends OnApiServer {
 
   @Test
   void holdsAnOrderThatIsCreatedFromTheCopyOfAStoredOne() {
-    server.store().setFeatureLevel(Features.BUILT_IN.newestLevel());
     String requests = "/apis/operations.clusterapi.io/v1alpha1/namespaces/default/deletionrequests";
     String request =
         """

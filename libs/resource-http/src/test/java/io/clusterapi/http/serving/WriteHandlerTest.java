@@ -275,7 +275,7 @@ class WriteHandlerTest {
         new ModelRules() {
           @Override
           public Features features() {
-            return new Features(List.of(Feature.field(2, "MachineDeployment", "spec.paused")));
+            return new Features(List.of(Feature.field(6, "MachineDeployment", "spec.paused")));
           }
         };
     WriteHandler gated = new WriteHandler(store, newer, Clock.systemUTC());
@@ -286,8 +286,8 @@ class WriteHandlerTest {
             () -> done(gated.patch(apply, bytes(DEPLOYMENT.formatted(1, "\"paused\":true,")))))
         .isInstanceOf(ApiFailure.class)
         .hasMessageStartingWith("machinedeployments.cluster.x-k8s.io \"md\" is forbidden: ")
-        .hasMessageContaining("the field spec.paused needs feature level 2")
-        .hasMessageEndingWith("clusterctl upgrade level 2");
+        .hasMessageContaining("the field spec.paused needs feature level 6")
+        .hasMessageEndingWith("clusterctl upgrade level 6");
   }
 
   private ObjectNode create(String path, String manager, String body) {

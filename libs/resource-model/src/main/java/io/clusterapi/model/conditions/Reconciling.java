@@ -147,19 +147,13 @@ public final class Reconciling {
   /**
    * The list with Reconciling and {@link Stalled}. During a stall Reconciling is Unknown: kstatus
    * would wait on at True, and a script would take False for success.
-   *
-   * @param enabled whether the feature level allows both conditions
    */
   public static List<Condition> set(
       List<Condition> conditions,
       Condition sum,
       Optional<Condition> stall,
-      boolean enabled,
       Long generation,
       Instant now) {
-    if (!enabled) {
-      return Conditions.remove(Conditions.remove(conditions, TYPE), Stalled.TYPE);
-    }
     Condition shown =
         stall
             .map(found -> Conditions.of(TYPE, Conditions.UNKNOWN, found.getReason(), ""))

@@ -65,8 +65,8 @@ final class OutdatedJudge {
           cluster,
           Urgency.Unknown,
           "NotReported",
-          "The management plane does not report the cluster's versions or the ages of its Machines"
-              + " and images. It reports them at feature level 5 or higher (see clusterctl upgrade level).",
+          "The management plane has not yet reported the cluster's versions or the ages of its"
+              + " Machines and images. If this persists, check the health of cluster-svc.",
           null);
     }
     ClusterFreshness facts =

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class FeaturesTest {
 
-  private static final Feature OWNER = Feature.field(2, "Config", "spec.files.owner");
-  private static final Feature TOML = Feature.value(3, "Config", "spec.format", "toml");
-  private static final Feature KIND = Feature.kind(2, "Note");
+  private static final Feature OWNER = Feature.field(6, "Config", "spec.files.owner");
+  private static final Feature TOML = Feature.value(7, "Config", "spec.format", "toml");
+  private static final Feature KIND = Feature.kind(6, "Note");
 
   private final Features features = new Features(List.of(OWNER, TOML, KIND));
 
@@ -38,9 +38,17 @@ class FeaturesTest {
 
   @Test
   void aLevelSwitchesOffTheFeaturesAboveIt() {
-    assertThat(features.newestLevel()).isEqualTo(3);
-    assertThat(features.above(2).all()).containsExactly(TOML);
-    assertThat(features.above(3).newestLevel()).isEqualTo(Features.FIRST_LEVEL);
+    assertThat(features.newestLevel()).isEqualTo(7);
+    assertThat(features.above(6).all()).containsExactly(TOML);
+    assertThat(features.above(7).newestLevel()).isEqualTo(Features.FIRST_LEVEL);
+  }
+
+  @Test
+  void metadataRaisesTheNewestLevelAndHoldsBackNoWrite() {
+    Features marks = new Features(List.of(Feature.metadata(6, "Note")));
+
+    assertThat(marks.newestLevel()).isEqualTo(6);
+    assertThat(marks.kinds()).isEmpty();
   }
 
   private Optional<Feature> added(String kind, String object, String stored)

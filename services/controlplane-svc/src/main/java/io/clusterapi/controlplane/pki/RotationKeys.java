@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,8 +31,6 @@ public record RotationKeys(Map<CertificatePurpose, Pair> byPurpose) {
 
   /** The start of the name of each Secret that keeps a rotation's keys. */
   public static final String PREFIX = "rotation-";
-
-  private static final int MOST_SIGNERS = 50;
 
   /** The contents of a cluster's Secrets in a phase. */
   public enum Mix {
@@ -134,24 +131,10 @@ public record RotationKeys(Map<CertificatePurpose, Pair> byPurpose) {
     return ClusterSecrets.secret(scope, secretName(scope.owner().getUid()), data);
   }
 
-  /**
-   * The cluster's Secret of a purpose, as it is in a phase.
-   *
-   * @param namesSigners whether it gets the annotation {@link #SIGNERS}
-   */
-  public Secret apply(CertificatePurpose purpose, Secret live, Mix mix, boolean namesSigners) {
+  /** The cluster's Secret of a purpose, as it is in a phase. */
+  public Secret apply(CertificatePurpose purpose, Secret live, Mix mix) {
     Pair pair = byPurpose.get(purpose);
     SecretBuilder next = new SecretBuilder(ClusterSecrets.withCredentials(live, pair.mix(mix)));
-    String signers =
-        Stream.concat(
-                Stream.of(pair.next().signerId(), pair.old().signerId()),
-                knownSigners(live).stream())
-            .distinct()
-            .limit(MOST_SIGNERS)
-            .collect(Collectors.joining(","));
-    if (namesSigners) {
-      next.editMetadata().addToAnnotations(SIGNERS, signers).endMetadata();
-    }
     if (pair.supplied() && mix == Mix.NEW) {
       next.editMetadata().addToAnnotations(SUPPLIED, "").endMetadata();
     }

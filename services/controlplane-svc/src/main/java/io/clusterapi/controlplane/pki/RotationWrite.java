@@ -19,7 +19,6 @@ import java.util.function.Function;
  * @param controlPlane the owner of a cluster's Secret that is written anew after its loss
  * @param replacements the name of the Secret with the user's new credentials, where there is one
  * @param first whether no phase has been written yet, so that new keys may be made
- * @param namesSigners whether release 0.4 may still read the Secrets
  */
 public record RotationWrite(
     ClusterSecrets.Scope rotation,
@@ -27,8 +26,7 @@ public record RotationWrite(
     List<CertificatePurpose> targets,
     Map<CertificatePurpose, String> replacements,
     RotationKeys.Mix mix,
-    boolean first,
-    boolean namesSigners) {
+    boolean first) {
 
   /**
    * @param trustIds by the name of each rotated Secret
@@ -78,7 +76,7 @@ public record RotationWrite(
           stored.containsKey(name)
               ? stored.get(name)
               : ClusterSecrets.certificate(controlPlane, purpose, pair.mix(mix));
-      secrets.add(keys.apply(purpose, live, mix, namesSigners));
+      secrets.add(keys.apply(purpose, live, mix));
       trustIds.put(name, pair.mix(mix).trustId());
     }
     return new Result(secrets, trustIds);

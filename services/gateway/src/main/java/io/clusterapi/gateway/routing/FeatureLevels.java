@@ -59,7 +59,7 @@ public final class FeatureLevels implements Endpoint {
         && Features.PATH.equals("/apis/" + path.apiVersion() + "/" + path.resource());
   }
 
-  /** Takes {@code {}} to tell the level, or {@code {"level": 2, "force": false}} to set it. */
+  /** Takes {@code {}} to tell the level, or {@code {"level": 6, "force": false}} to set it. */
   @Override
   public Future<Answer> answer(User user, ApiPath path, byte[] body) {
     JsonNode request = Bodies.json(body);
@@ -85,7 +85,13 @@ public final class FeatureLevels implements Endpoint {
   }
 
   private Future<Answer> set(JsonNode wanted, boolean force) {
-    if (!wanted.isInt() || wanted.asInt() < Features.FIRST_LEVEL || wanted.asInt() > newest) {
+    if (wanted.isInt() && wanted.asInt() < Features.FIRST_LEVEL) {
+      throw ApiFailure.badRequest(
+          ("level: this release supports no feature level below %d; found %s. To return to a release"
+                  + " that needs a lower level, restore the data from before the upgrade")
+              .formatted(Features.FIRST_LEVEL, wanted));
+    }
+    if (!wanted.isInt() || wanted.asInt() > newest) {
       throw ApiFailure.badRequest(
           "level: expected a number from %d to %d, the newest feature level that the gateway supports; found %s"
               .formatted(Features.FIRST_LEVEL, newest, wanted.isNumber() ? wanted : "no number"));

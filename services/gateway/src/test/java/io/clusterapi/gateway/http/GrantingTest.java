@@ -51,7 +51,6 @@ class GrantingTest {
   @BeforeAll
   static void start() {
     gateway = new GatewayServer(folder, List.of(Owner.CONTROLPLANE, Owner.CLUSTER));
-    gateway.service(Owner.CONTROLPLANE).store().setFeatureLevel(4);
     gateway.serve((owner, request) -> Future.succeededFuture(request));
     client = new GatewayClient(gateway);
     create(

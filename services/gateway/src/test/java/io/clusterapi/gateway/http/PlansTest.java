@@ -14,7 +14,6 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.UsedSecrets;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.EtcdSnapshot;
@@ -265,7 +264,6 @@ class PlansTest {
             .body()
             .at("/metadata/uid")
             .asText();
-    gateway.service(Owner.CLUSTER).store().setFeatureLevel(Features.BUILT_IN.newestLevel());
     storeSnapshot("old", uid, 1, "Ready");
     storeSnapshot("newest", uid, 2, "Ready");
     storeSnapshot("failed", uid, 3, "Stalled");

@@ -232,7 +232,6 @@ class ManifestApplierTest {
 
   @Test
   void nobodyChangesRightsOnThisWay() {
-    server.store().setFeatureLevel(4);
     for (Kind kind : AccessKinds.ALL) {
       for (ManifestAction action : List.of(ManifestAction.APPLY, ManifestAction.DELETE)) {
         String manifest =

@@ -51,47 +51,59 @@ class FeatureLevelsTest {
               }
               return Future.succeededFuture(services.get(owner).deepCopy());
             },
-            2);
+            6);
   }
 
   @Test
   void noLevelRisesWhileAnOlderProcessOfAnyServiceRuns() {
-    machines.put("highest", 1);
+    machines.put("highest", 5);
 
-    assertThat(post(ADMIN, "{}").result().body().path("highest").asInt()).isOne();
-    assertThat(post(ADMIN, "{\"level\":2,\"force\":true}").cause())
+    assertThat(post(ADMIN, "{}").result().body().path("highest").asInt()).isEqualTo(5);
+    assertThat(post(ADMIN, "{\"level\":6,\"force\":true}").cause())
         .hasMessageContaining(
-            "do not support feature level 2 are still running (services: machine)");
-    assertThat(storedLevels()).containsOnly(1);
+            "do not support feature level 6 are still running (services: machine)");
+    assertThat(storedLevels()).containsOnly(5);
 
-    machines.put("highest", 2);
-    assertThat(post(ADMIN, "{\"level\":2}").result().body().path("level").asInt()).isEqualTo(2);
-    assertThat(storedLevels()).containsOnly(2);
+    machines.put("highest", 6);
+    assertThat(post(ADMIN, "{\"level\":6}").result().body().path("level").asInt()).isEqualTo(6);
+    assertThat(storedLevels()).containsOnly(6);
     assertThat(audited).containsExactly(409, 200);
   }
 
   @Test
   void aLevelThatObjectsUseFallsOnlyByForce() {
-    post(ADMIN, "{\"level\":2}");
+    post(ADMIN, "{\"level\":6}");
     machines.putArray("users").add("Machine default/m uses the field spec.colour");
 
-    assertThat(post(ADMIN, "{\"level\":1}").cause()).hasMessageContaining("Machine default/m uses");
-    assertThat(storedLevels()).containsOnly(2);
+    assertThat(post(ADMIN, "{\"level\":5}").cause()).hasMessageContaining("Machine default/m uses");
+    assertThat(storedLevels()).containsOnly(6);
 
-    post(ADMIN, "{\"level\":1,\"force\":true}");
-    assertThat(storedLevels()).containsOnly(1);
+    post(ADMIN, "{\"level\":5,\"force\":true}");
+    assertThat(storedLevels()).containsOnly(5);
   }
 
   @Test
   void onlyAnAdministratorSetsALevelAndOnlyOneThatExists() {
-    assertThat(post(new User("edith", "", List.of()), "{\"level\":2}").cause())
+    assertThat(post(new User("edith", "", List.of()), "{\"level\":6}").cause())
         .hasMessageContaining("cannot set resource \"featurelevels\"");
-    assertThat(List.of("3", "0", "\"2\"", "null"))
+    assertThat(List.of("7", "\"6\"", "null"))
         .allSatisfy(
             level ->
                 assertThat(post(ADMIN, "{\"level\":" + level + "}").cause())
-                    .hasMessageContaining("expected a number from 1 to 2"));
-    assertThat(storedLevels()).containsOnly(1);
+                    .hasMessageContaining("expected a number from 5 to 6"));
+    assertThat(storedLevels()).containsOnly(5);
+  }
+
+  @Test
+  void noLevelFallsBelowTheFirstEvenByForce() {
+    assertThat(List.of(4, 1, 0))
+        .allSatisfy(
+            level ->
+                assertThat(post(ADMIN, "{\"force\":true,\"level\":" + level + "}").cause())
+                    .hasMessageContainingAll(
+                        "no feature level below 5; found " + level, "restore the data"));
+    assertThat(storedLevels()).containsOnly(5);
+    assertThat(audited).containsOnly(400);
   }
 
   private List<Integer> storedLevels() {
@@ -104,6 +116,6 @@ class FeatureLevelsTest {
   }
 
   private static ObjectNode newService() {
-    return Mapper.json().createObjectNode().put("level", 1).put("highest", 2);
+    return Mapper.json().createObjectNode().put("level", 5).put("highest", 6);
   }
 }

@@ -89,10 +89,7 @@ final class NetworkReport {
     return declared;
   }
 
-  /**
-   * Upstream writes these tags too. Here they also tie the object to the feature level of declared
-   * subnets, which release 0.3 would take for its default ones.
-   */
+  /** Upstream writes these tags too. */
   private void nameDeclaredSubnets() {
     if (ExistingNetwork.isUsed(object, parts)) {
       return;

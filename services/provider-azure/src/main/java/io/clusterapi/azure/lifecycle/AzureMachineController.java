@@ -6,7 +6,6 @@ import io.clusterapi.azure.planning.MachineParts;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.azure.planning.Place;
 import io.clusterapi.azure.planning.PowerState;
-import io.clusterapi.azure.planning.WindowsHosts;
 import io.clusterapi.events.MachineObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.check.Diagnosis;
@@ -15,7 +14,6 @@ import io.clusterapi.model.infrastructure.azure.AzureCluster;
 import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachineStatus;
 import io.clusterapi.model.infrastructure.azure.AzureMachineTemplate;
-import io.clusterapi.model.infrastructure.azure.descriptor.AzureFeatures;
 import io.clusterapi.provider.boot.BootWatch;
 import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.lifecycle.HostRequest;
@@ -62,16 +60,6 @@ public final class AzureMachineController
   @Override
   protected Optional<Diagnosis> refusal(
       AzureMachine object, AzureCluster cluster, ClusterSnapshot snapshot) {
-    // Earlier releases stored such machines, and made no host for them.
-    int level = AzureFeatures.WINDOWS.level();
-    if (WindowsHosts.isWindows(object.getSpec()) && snapshot.featureLevel() < level) {
-      return Optional.of(
-          Diagnosis.at(
-                  "spec.osDisk.osType",
-                  "Windows machines are not available until the management plane is upgraded to feature level %d"
-                      .formatted(level))
-              .fix("finish the upgrade of the management plane"));
-    }
     return Identities.refusal(cluster, snapshot).map(Refusal::diagnosis);
   }
 

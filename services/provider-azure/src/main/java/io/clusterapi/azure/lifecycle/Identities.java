@@ -10,7 +10,6 @@ import io.clusterapi.model.infrastructure.azure.AzureMachine;
 import io.clusterapi.model.infrastructure.azure.AzureMachinePool;
 import io.clusterapi.model.infrastructure.azure.AzureManagedControlPlane;
 import io.clusterapi.model.infrastructure.azure.ObjectReference;
-import io.clusterapi.model.infrastructure.azure.descriptor.AzureFeatures;
 import io.clusterapi.provider.lifecycle.InfraClusterController.Refusal;
 import io.clusterapi.provider.lifecycle.Marks;
 import io.clusterapi.provider.lifecycle.NamespacePermission;
@@ -81,15 +80,6 @@ public final class Identities {
   private static Optional<Diagnosis> findDenial(HasMetadata cluster, ClusterSnapshot snapshot) {
     if (!isForeign(cluster)) {
       return Optional.empty();
-    }
-    if (snapshot.featureLevel() < AzureFeatures.LENT_IDENTITIES.level()) {
-      return Optional.of(
-          Diagnosis.at(
-                  "spec.identityRef.namespace",
-                  "%s is not available until the management plane is upgraded to feature level %d"
-                      .formatted(
-                          AzureFeatures.LENT_IDENTITIES, AzureFeatures.LENT_IDENTITIES.level()))
-              .fix("finish the upgrade of the management plane"));
     }
     boolean consents =
         find(cluster, snapshot)

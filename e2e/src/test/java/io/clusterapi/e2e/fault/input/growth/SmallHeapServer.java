@@ -11,7 +11,6 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.AdmissionRefused;
 import io.clusterapi.model.core.ClusterClassSpec;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.schema.FieldError;
 import io.clusterapi.model.schema.FieldValidation;
 import io.clusterapi.topology.ClassCheck;
@@ -71,7 +70,6 @@ final class SmallHeapServer {
                 switch (method.getName()) {
                   case "find" -> Uni.createFrom().item(find((Kind) given[0], (String) given[2]));
                   case "checkWritable" -> Uni.createFrom().voidItem();
-                  case "readFeatureLevel" -> Uni.createFrom().item(Features.BUILT_IN.newestLevel());
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
   }

@@ -9,7 +9,6 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.usage.Need;
 import io.clusterapi.model.usage.ObjectReferences;
@@ -98,7 +97,6 @@ record DeletionVerdict(Optional<Effect.Update> update, boolean deletes) {
   private static DeletionVerdict holdIfCredential(StoredResource stored, ClusterSnapshot snapshot) {
     ObjectNode object = stored.object();
     if (!ObjectReferences.findNeed(stored.kind()).equals(Optional.of(Need.CREDENTIALS))
-        || snapshot.featureLevel() < Features.HELD_CREDENTIALS.level()
         || object
             .at("/metadata/ownerReferences")
             .valueStream()

@@ -82,9 +82,6 @@ public final class ClusterController implements Controller<Cluster> {
       cluster.setStatus(new ClusterStatus());
     }
     Milestones.Serving served = Milestones.Serving.of(cluster);
-    if (!snapshot.reportsProgress()) {
-      cluster.getStatus().lifecycle = null;
-    }
     boolean deleting = cluster.getMetadata().getDeletionTimestamp() != null;
     ClusterMemory memory =
         snapshot.memory(cluster, ClusterMemory.class).orElse(ClusterMemory.NOTHING);
@@ -108,13 +105,13 @@ public final class ClusterController implements Controller<Cluster> {
         plan.effect(new Effect.Remember(cluster, memory));
       }
       ClusterConditions.setPaused(cluster, snapshot.now());
-      ProgressConditions.update(cluster, summary, memory.topology(), snapshot.reportsProgress());
+      ProgressConditions.update(cluster, summary, memory.topology());
       return plan.build();
     }
     memory = memory.withSeen(summary.controlPlaneExists(), summary.infrastructureExists());
     if (waitsForClass(cluster) && !deleting) {
       ClusterConditions.setPending(cluster, snapshot.now());
-      ProgressConditions.update(cluster, summary, memory.topology(), snapshot.reportsProgress());
+      ProgressConditions.update(cluster, summary, memory.topology());
       plan.effect(new Effect.Remember(cluster, memory));
       return plan.build();
     }
@@ -132,10 +129,8 @@ public final class ClusterController implements Controller<Cluster> {
     memory = rollout.plan(memory);
     ClusterConditions.update(cluster, summary, deleting ? null : memory.topology(), plan);
     NetworkCondition.update(cluster, summary, snapshot);
-    ProgressConditions.update(cluster, summary, memory.topology(), snapshot.reportsProgress());
-    if (snapshot.reportsProgress()) {
-      Milestones.plan(cluster, summary, served, plan);
-    }
+    ProgressConditions.update(cluster, summary, memory.topology());
+    Milestones.plan(cluster, summary, served, plan);
     plan.effect(new Effect.Remember(cluster, memory));
     return plan.build();
   }

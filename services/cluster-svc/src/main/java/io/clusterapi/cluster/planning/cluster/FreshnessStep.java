@@ -11,7 +11,6 @@ import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterFreshness;
 import io.clusterapi.model.core.ClusterFreshness.Dated;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.pinned.EndOfLifeDates;
 import io.clusterapi.model.rollout.ImageReport;
 import io.clusterapi.model.rollout.ImageReport.Image;
@@ -66,9 +65,7 @@ public final class FreshnessStep {
       return;
     }
     plan.effect(new Effect.Observe(cluster.getMetadata().getUid(), METRICS, freshness));
-    if (snapshot.featureLevel() >= Features.FRESHNESS.level()) {
-      cluster.getStatus().freshness = freshness;
-    }
+    cluster.getStatus().freshness = freshness;
   }
 
   private void addVersion(ClusterFreshness freshness, Cluster cluster, ClusterSummary summary) {

@@ -20,8 +20,7 @@ final class ProgressConditions {
   /**
    * @param applied null without a topology
    */
-  static void update(
-      Cluster cluster, ClusterSummary summary, TopologyOutcome applied, boolean enabled) {
+  static void update(Cluster cluster, ClusterSummary summary, TopologyOutcome applied) {
     List<Condition> conditions = cluster.getStatus().conditions;
     Long generation = cluster.getMetadata().getGeneration();
     boolean available = Conditions.isTrue(conditions, "Available");
@@ -50,7 +49,7 @@ final class ProgressConditions {
               : ofPlane.filter(any -> isAtLastStep(cluster, summary));
     }
     cluster.getStatus().conditions =
-        Reconciling.set(conditions, sum, stall, enabled, generation, summary.now());
+        Reconciling.set(conditions, sum, stall, generation, summary.now());
   }
 
   /** Why the cluster may differ from its spec, although all its Machines are up to date. */

@@ -4,7 +4,6 @@ import io.clusterapi.cluster.planning.state.ClusterReason;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.runtime.ExtensionConfig;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.planning.ChildNames;
@@ -26,8 +25,7 @@ public final class UpdaterMark {
 
   public static void plan(
       Cluster cluster, ClusterSnapshot snapshot, ResourcePlan.Builder<Cluster> plan) {
-    String mark =
-        snapshot.featureLevel() < Features.IN_PLACE_UPDATES.level() ? "" : compute(snapshot);
+    String mark = compute(snapshot);
     Map<String, String> annotations =
         Objects.requireNonNullElse(cluster.getMetadata().getAnnotations(), Map.of());
     if (mark.equals(annotations.getOrDefault(InPlaceMarks.UPDATER, ""))) {

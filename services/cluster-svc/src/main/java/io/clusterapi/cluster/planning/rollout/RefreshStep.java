@@ -5,8 +5,6 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.feature.Features;
-import io.clusterapi.model.rollout.ImagePin;
 import io.clusterapi.model.rollout.MachineRefresh;
 import io.clusterapi.model.rollout.MachineRefresh.Order;
 import io.clusterapi.model.rollout.MaintenanceCalendar;
@@ -84,10 +82,9 @@ final class RefreshStep {
       MaintenanceCalendar calendar,
       Supplier<Optional<RolloutWait>> window) {
     Optional<StageMember> member = StageMember.of(cluster.getMetadata());
-    boolean enabled = snapshot.featureLevel() >= Features.REFRESHES.level();
     MachineRefresh last = Objects.requireNonNullElse(before, MachineRefresh.IDLE);
     Optional<RolloutWait> conflict = member.flatMap(PermitStep::findConflict);
-    if (enabled && conflict.isPresent()) {
+    if (conflict.isPresent()) {
       // It is unknown which rules apply, so the pin stays and nothing is replaced.
       stop(cluster, member.get(), snapshot.now());
       return Optional.ofNullable(before)
@@ -107,15 +104,10 @@ final class RefreshStep {
     }
     Optional<PolicyAnswer> answer =
         member
-            .filter(any -> enabled)
             .map(any -> PolicyAnswer.ask(cluster, snapshot))
             .filter(found -> found.refresh().isPresent());
     if (answer.isEmpty()) {
-      if (enabled) {
-        ClusterImages.endPin(cluster, snapshot.now());
-      } else if (ImagePin.of(cluster.getMetadata().getAnnotations()).isPresent()) {
-        RolloutAnnotations.write(cluster, ImagePin.ANNOTATION, null);
-      }
+      ClusterImages.endPin(cluster, snapshot.now());
       member.filter(found -> found.refresh != null).ifPresent(found -> write(cluster, found, null));
       return Optional.empty();
     }

@@ -6,7 +6,6 @@ import io.clusterapi.loop.plan.CollectionRequest;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
@@ -80,8 +79,7 @@ public final class RolloutPolicyController implements Controller<RolloutPolicy> 
     RolloutPolicy policy = plan.next();
     Instant now = snapshot.now().truncatedTo(ChronoUnit.SECONDS);
     FleetRound round = new FleetRound(plan, now);
-    List<StageRound> stages =
-        sortIntoStages(clusters, round, snapshot.featureLevel() >= Features.CHANGE_CAUSES.level());
+    List<StageRound> stages = sortIntoStages(clusters, round);
     Memory before = snapshot.memory(policy, Memory.class).orElse(new Memory(Map.of(), Set.of()));
     Memory memory = new Memory(new TreeMap<>(), RolloutControls.skips(policy));
     memory.skips().stream()
@@ -121,8 +119,7 @@ public final class RolloutPolicyController implements Controller<RolloutPolicy> 
     plan.effect(new Effect.Remember(policy, memory));
   }
 
-  private static List<StageRound> sortIntoStages(
-      List<FleetCluster> clusters, FleetRound round, boolean idsAreUnique) {
+  private static List<StageRound> sortIntoStages(List<FleetCluster> clusters, FleetRound round) {
     Map<String, List<FleetCluster>> byStage = new HashMap<>();
     for (FleetCluster cluster : clusters) {
       Rollouts.findStage(
@@ -133,10 +130,7 @@ public final class RolloutPolicyController implements Controller<RolloutPolicy> 
               stage -> byStage.computeIfAbsent(stage.name, name -> new ArrayList<>()).add(cluster));
     }
     return round.policy().getSpec().stages.stream()
-        .map(
-            stage ->
-                new StageRound(
-                    stage, byStage.getOrDefault(stage.name, List.of()), round, idsAreUnique))
+        .map(stage -> new StageRound(stage, byStage.getOrDefault(stage.name, List.of()), round))
         .toList();
   }
 }

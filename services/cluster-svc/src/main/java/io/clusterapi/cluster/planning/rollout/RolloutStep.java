@@ -11,7 +11,6 @@ import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterStatus;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.MachineRefresh;
@@ -182,9 +181,7 @@ public final class RolloutStep {
     if (known.arrival() != null && known.arrival().digest().equals(digest)) {
       return known.arrival();
     }
-    boolean keeps =
-        snapshot.featureLevel() < Features.CHANGE_CAUSES.level()
-            || before.findEdit().filter(last -> last.id().equals(digest)).isPresent();
+    boolean keeps = before.findEdit().filter(last -> last.id().equals(digest)).isPresent();
     return new RolloutMemory.Arrival(
         digest,
         keeps

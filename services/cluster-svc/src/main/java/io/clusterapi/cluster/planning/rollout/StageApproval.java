@@ -20,19 +20,14 @@ import java.util.function.Predicate;
 final class StageApproval {
   private final RolloutPolicySpec.Stage stage;
   private final FleetRound round;
-  private final boolean idsAreUnique;
   private final Set<String> approved = new TreeSet<>();
   private final Set<String> unapproved = new HashSet<>();
   private List<FleetCluster> asking = List.of();
   private Optional<FleetCluster> missedCorrection = Optional.empty();
 
-  /**
-   * @param idsAreUnique whether an edit gets another id each time it is made
-   */
-  StageApproval(RolloutPolicySpec.Stage stage, FleetRound round, boolean idsAreUnique) {
+  StageApproval(RolloutPolicySpec.Stage stage, FleetRound round) {
     this.stage = stage;
     this.round = round;
-    this.idsAreUnique = idsAreUnique;
   }
 
   /**
@@ -91,7 +86,7 @@ final class StageApproval {
 
   /** A single change is approved by its own id. */
   private String idOf(List<FleetCluster> lacking) {
-    return idsAreUnique && lacking.size() == 1 ? lacking.get(0).member().change : hashOf(lacking);
+    return lacking.size() == 1 ? lacking.get(0).member().change : hashOf(lacking);
   }
 
   private static String hashOf(List<FleetCluster> lacking) {

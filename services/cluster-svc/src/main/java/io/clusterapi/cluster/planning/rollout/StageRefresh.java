@@ -58,7 +58,7 @@ final class StageRefresh {
     this.stage = stage;
     this.round = round;
     this.earlier = List.copyOf(earlier);
-    this.approval = new StageApproval(stage.spec(), round, true);
+    this.approval = new StageApproval(stage.spec(), round);
     this.members =
         stage.all().stream()
             .flatMap(

@@ -49,12 +49,8 @@ final class StageRound {
       boolean awaited,
       List<StageRound> earlier) {}
 
-  StageRound(
-      RolloutPolicySpec.Stage spec,
-      List<FleetCluster> all,
-      FleetRound round,
-      boolean idsAreUnique) {
-    this.approval = new StageApproval(spec, round, idsAreUnique);
+  StageRound(RolloutPolicySpec.Stage spec, List<FleetCluster> all, FleetRound round) {
+    this.approval = new StageApproval(spec, round);
     this.spec = spec;
     this.round = round;
     this.all = all;

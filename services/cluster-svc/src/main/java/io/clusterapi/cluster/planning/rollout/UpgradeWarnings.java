@@ -15,7 +15,6 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.feature.Features;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,15 +41,10 @@ public final class UpgradeWarnings implements ClusterPlanner {
         .flatMap(
             cluster ->
                 findUpgrade(cluster, snapshot)
-                    .filter(upgrade -> mayWarn(cluster, snapshot))
+                    .filter(upgrade -> !PermitStep.governs(cluster, snapshot))
                     .flatMap(upgrade -> UpgradeCheckGate.begin(cluster, upgrade, snapshot)))
         .stream()
         .toList();
-  }
-
-  private static boolean mayWarn(Cluster cluster, ClusterSnapshot snapshot) {
-    return !Features.BUILT_IN.above(snapshot.featureLevel()).kinds().contains("UpgradeCheck")
-        && !PermitStep.governs(cluster, snapshot);
   }
 
   /** A name for the upgrade that is due or under way. */

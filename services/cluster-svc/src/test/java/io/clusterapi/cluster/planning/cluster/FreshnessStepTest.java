@@ -10,7 +10,6 @@ import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterFreshness;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.rollout.ImageReport;
 import io.clusterapi.model.rollout.ImageReport.Image;
 import io.clusterapi.model.rollout.ImageReport.Lookup;
@@ -101,14 +100,6 @@ class FreshnessStepTest {
     world.cluster.advance(Duration.ofDays(1000));
 
     assertThat(Mapper.json().valueToTree(freshness()).toString()).isEqualTo(before);
-  }
-
-  @Test
-  void aLowerFeatureLevelRemovesTheField() {
-    assertThat(freshness()).isNotNull();
-    world.cluster.setLevel(Features.FRESHNESS.level() - 1);
-
-    assertThat(freshness()).isNull();
   }
 
   private ClusterFreshness freshness() {

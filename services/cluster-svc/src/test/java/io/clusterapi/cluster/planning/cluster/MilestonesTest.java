@@ -10,6 +10,8 @@ import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.ReplicaCounts;
 import io.clusterapi.events.WorkersObserved;
+import io.clusterapi.model.Mapper;
+import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterLifecycle.Milestone;
 import java.time.Duration;
 import java.time.Instant;
@@ -121,13 +123,13 @@ class MilestonesTest {
 
   @Test
   void aClusterOfAnOlderReleaseAnnouncesNothingOld() {
-    world.cluster.setLevel(3);
     plane(NEW, NEW, false);
-    world.reconcile();
+    news();
+    Cluster stored = Mapper.copy(world.cluster(), Cluster.class);
+    stored.getStatus().lifecycle = null;
+    world.cluster.put(stored);
     assertThat(world.cluster().getStatus().lifecycle).isNull();
-    assertThat(world.reason("Reconciling")).isEmpty();
 
-    world.cluster.setLevel(4);
     workers(NEW);
     assertThat(news()).isEmpty();
     assertThat(world.cluster().getStatus().lifecycle.version).isEqualTo(NEW);

@@ -142,14 +142,6 @@ class PreflightTest {
     assertThat(runs()).hasSize(1);
   }
 
-  @Test
-  void theFirstFeatureLevelUpgradesWithoutACheck() {
-    world.cluster.setLevel(1);
-    runControlPlaneAt("v1.34.1");
-
-    assertThat(checks()).isEmpty();
-  }
-
   private void runControlPlaneAt(String version) {
     world.cluster.publish(
         ControlPlaneObserved.newBuilder(

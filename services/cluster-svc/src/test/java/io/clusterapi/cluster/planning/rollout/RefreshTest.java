@@ -7,7 +7,6 @@ import io.clusterapi.cluster.planning.rollout.AgingWorkers.Host;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.RolloutPolicySpec;
-import io.clusterapi.model.rollout.ImagePin;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
 import io.clusterapi.model.rollout.Standing;
@@ -194,19 +193,10 @@ class RefreshTest {
   }
 
   @Test
-  void aLowerFeatureLevelLeavesNothingThatTheEarlierReleaseCannotRead() {
+  void aPolicyWithoutImagesEndsThePin() {
     breakTheCanary();
     edit(spec -> spec.images = null);
     assertThat(workers("a1").findPin()).isEmpty();
-
-    fleet.members.values().forEach(member -> member.world.cluster.setLevel(4));
-    fleet.settle();
-    for (FleetWorld.Member member : fleet.members.values()) {
-      assertThat(member.world.cluster().getMetadata().getAnnotations())
-          .doesNotContainKey(ImagePin.ANNOTATION)
-          .allSatisfy((key, value) -> assertThat(value).doesNotContain("refresh"));
-    }
-    assertThat(Mapper.toTree(fleet.policy()).toString()).doesNotContain("refresh", "images");
   }
 
   /** With the first two, the replacement of a skipped image fails too. */

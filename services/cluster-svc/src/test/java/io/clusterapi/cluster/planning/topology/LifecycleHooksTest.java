@@ -151,7 +151,7 @@ class LifecycleHooksTest {
   }
 
   @Test
-  void aClusterIsMarkedOnlyWhileItHasAnUpdaterAndTheLevelAllowsIt() {
+  void aClusterIsMarkedOnlyWhileItHasAnUpdater() {
     register("a", "{}", "BeforeClusterDelete");
     create("");
     assertThat(world.cluster().getMetadata().getAnnotations())
@@ -161,11 +161,6 @@ class LifecycleHooksTest {
     world.reconcile();
     assertThat(world.cluster().getMetadata().getAnnotations().get(InPlaceMarks.UPDATER))
         .startsWith("b/");
-
-    world.cluster.setLevel(1);
-    world.reconcile();
-    assertThat(world.cluster().getMetadata().getAnnotations())
-        .doesNotContainKey(InPlaceMarks.UPDATER);
   }
 
   @ParameterizedTest

@@ -83,7 +83,6 @@ class WriteRotatedCredentials implements OperationHandler {
         request.texts("targets").stream().map(CertificatePurpose::ofTarget).toList(),
         replacements,
         RotationKeys.Mix.valueOf(request.text("mix")),
-        request.json().path("first").asBoolean(),
-        request.json().path("namesSigners").asBoolean(true));
+        request.json().path("first").asBoolean());
   }
 }

@@ -152,7 +152,6 @@ final class ControlPlaneConditions {
             status.conditions,
             Reconciling.ofOwner(status.conditions),
             findStall(),
-            snapshot.reportsProgress(),
             status.observedGeneration,
             snapshot.now());
   }

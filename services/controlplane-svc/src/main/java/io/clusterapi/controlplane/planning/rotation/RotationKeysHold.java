@@ -9,7 +9,6 @@ import io.clusterapi.loop.plan.Controller.Gone;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Index;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Reason;
@@ -43,7 +42,6 @@ public final class RotationKeysHold implements ClusterPlanner {
   public List<Effect> plan(ClusterSnapshot snapshot) {
     Optional<String> needed =
         Rotations.findRunning(snapshot)
-            .filter(any -> snapshot.featureLevel() >= Features.ROTATION_KEYS.level())
             .map(rotation -> RotationKeys.secretName(Metadata.uid(rotation)));
     return snapshot.find(KEYS, true).stream()
         .flatMap(secret -> hold(secret, needed.equals(Optional.of(Metadata.name(secret)))).stream())

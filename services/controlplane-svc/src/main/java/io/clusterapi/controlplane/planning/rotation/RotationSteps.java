@@ -18,7 +18,6 @@ import io.clusterapi.events.MachineObserved;
 import io.clusterapi.events.Meta;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.model.bootstrap.ClusterConfiguration;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.planning.Note;
 import java.time.Instant;
@@ -50,8 +49,7 @@ final class RotationSteps {
     ObjectNode request =
         Certificates.describe(scope.request(), configuration)
             .put("mix", scope.memory().phase().mix().name())
-            .put("first", scope.memory().written().isEmpty())
-            .put("namesSigners", scope.snapshot().featureLevel() < Features.ROTATION_KEYS.level());
+            .put("first", scope.memory().written().isEmpty());
     scope.object().getSpec().targets.forEach(request.putArray("targets")::add);
     scope.replacements().forEach(request.putObject("replacements")::put);
     request.set("controlPlane", Requests.of(scope.cluster(), scope.controlPlane()));

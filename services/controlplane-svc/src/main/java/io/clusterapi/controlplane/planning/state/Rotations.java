@@ -13,7 +13,6 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.planning.ChildNames;
@@ -57,8 +56,7 @@ public final class Rotations {
             .map(RotationMemory::since)
             .orElse(null);
     // A step that release 0.4 began ends as a restart, under the permit that it has.
-    if (snapshot.featureLevel() >= Features.CHANGE_CAUSES.level()
-        && (step == null || !step.equals(stepOf(controlPlane)))) {
+    if (step == null || !step.equals(stepOf(controlPlane))) {
       rotation.ifPresent(
           found ->
               Metadata.setAnnotation(

@@ -141,13 +141,19 @@ class RotatedKeysTest {
   }
 
   @Test
-  void theSecretWithBothKeysIsNotHeldForRelease04() {
+  void theSecretWithBothKeysThatRelease04StoredGetsItsFinalizer() {
     rotateTo("Trust");
+    String name = RotationKeys.secretName(Metadata.uid(rotation()));
+    Secret stored = Mapper.copy(secret(name), Secret.class);
+    stored.getMetadata().setFinalizers(List.of());
+    table.update(stored);
+    assertThat(secret(name).getFinalizers()).isEmpty();
+    long joins = countJoins();
 
-    table.setLevel(2);
     cluster.play();
 
-    assertThat(secret(RotationKeys.secretName(Metadata.uid(rotation()))).getFinalizers()).isEmpty();
+    assertThat(secret(name).getFinalizers()).hasSize(1);
+    assertThat(countJoins()).isEqualTo(joins);
   }
 
   @ParameterizedTest

@@ -56,8 +56,7 @@ final class RotationWriter {
                 .toList(),
             replacements,
             RotationKeys.Mix.valueOf(request.path("mix").asText()),
-            request.path("first").asBoolean(),
-            request.path("namesSigners").asBoolean());
+            request.path("first").asBoolean());
     Map<String, Secret> stored = new HashMap<>();
     write
         .inputs()

@@ -32,13 +32,7 @@ final class DeploymentProgress {
             ? MachineFaults.stallAmong(machines).or(() -> followControlPlane(deployment, snapshot))
             : Optional.empty();
     status.conditions =
-        Reconciling.set(
-            status.conditions,
-            sum,
-            stall,
-            snapshot.reportsProgress(),
-            status.observedGeneration,
-            snapshot.now());
+        Reconciling.set(status.conditions, sum, stall, status.observedGeneration, snapshot.now());
   }
 
   /** Whether this change of the control plane may begin or end the deployment's stall. */

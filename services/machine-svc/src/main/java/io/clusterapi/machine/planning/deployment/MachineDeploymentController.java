@@ -34,7 +34,6 @@ import io.clusterapi.model.core.MachineSetSpec;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.core.MachineTemplateSpec;
 import io.clusterapi.model.core.TemplateMetadata;
-import io.clusterapi.model.feature.Features;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
@@ -318,8 +317,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
             && (stopped
                 ? !MachineSetController.mayCreate(set)
                 : Deployments.isOnDelete(scope.object()));
-    boolean written = banned || scope.snapshot().featureLevel() >= Features.WORKER_METADATA.level();
-    Objects.setAnnotation(set, Labels.DISABLE_CREATE, written ? Boolean.toString(banned) : null);
+    Objects.setAnnotation(set, Labels.DISABLE_CREATE, Boolean.toString(banned));
   }
 
   /** The current set has the highest revision, also after the template was changed back. */

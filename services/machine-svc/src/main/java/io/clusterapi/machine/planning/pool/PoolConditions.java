@@ -107,7 +107,6 @@ final class PoolConditions {
             status.conditions,
             Reconciling.ofPool(status.conditions),
             Optional.empty(),
-            scope.snapshot().reportsProgress(),
             status.observedGeneration,
             scope.now());
   }

@@ -6,7 +6,6 @@ import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
 import io.clusterapi.model.core.TopologyFinalizer;
-import io.clusterapi.model.feature.Features;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +29,7 @@ public final class TemplateHold {
   /** The templates of a deleted Cluster go with it, and nobody applies its topology. */
   private static void plan(
       HasMetadata object, TopologyFinalizer finalizer, ClusterSnapshot snapshot) {
-    boolean applies =
-        snapshot.featureLevel() >= Features.WORKER_METADATA.level()
-            && Objects.labels(object).containsKey(Labels.TOPOLOGY_OWNED);
+    boolean applies = Objects.labels(object).containsKey(Labels.TOPOLOGY_OWNED);
     boolean served =
         ClusterSummary.of(snapshot)
             .filter(cluster -> cluster.hasTopology() && !cluster.deleting())

@@ -104,13 +104,12 @@ class InPlaceRolloutTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"no updater", "old level", "rollout.after"})
+  @CsvSource({"no updater", "rollout.after"})
   void someChangesReplaceWithoutAQuestion(String cause) {
     start(2, World.rolling(1, 1));
     world.cluster.advance(Duration.ofMinutes(1));
     switch (cause) {
       case "no updater" -> world.cluster(null, DeletionStage.NONE, true);
-      case "old level" -> world.cluster.setLevel(1);
       default -> change(spec -> spec.rollout.after = world.cluster.now().toString());
     }
     edit("second");

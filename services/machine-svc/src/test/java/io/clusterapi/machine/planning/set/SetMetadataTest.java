@@ -10,6 +10,7 @@ import io.clusterapi.machine.planning.deployment.MachineDeploymentController;
 import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
@@ -145,19 +146,31 @@ class SetMetadataTest {
         .noneMatch(condition -> condition.getType().equals("DeletingTemplates"));
   }
 
-  /** Release 0.3 never removes these finalizers, and takes any value of the annotation as a ban. */
   @Test
-  void theFirstFeatureLevelTakesBackWhatRelease03Misreads() {
+  void theObjectsOfRelease03GetTheirMetadataAndKeepTheirMachines() {
     startTopology();
-    assertThat(set().getMetadata().getFinalizers()).contains(OF_SET);
+    List<String> machines = listMachineUids();
+    MachineDeployment deployment = Mapper.copy(world.deployment(), MachineDeployment.class);
+    Objects.removeFinalizer(deployment, OF_DEPLOYMENT);
+    world.cluster.put(deployment);
+    MachineSet set = Mapper.copy(set(), MachineSet.class);
+    Objects.removeFinalizer(set, OF_SET);
+    Objects.setAnnotation(set, Labels.DISABLE_CREATE, null);
+    world.cluster.put(set);
+    assertThat(set().getMetadata().getFinalizers()).doesNotContain(OF_SET);
 
-    world.cluster.setLevel(1);
     world.settle();
 
-    assertThat(world.deployment().getMetadata().getFinalizers())
-        .containsExactly(Labels.MACHINEDEPLOYMENT_FINALIZER);
-    assertThat(set().getMetadata().getFinalizers()).containsExactly(Labels.MACHINESET_FINALIZER);
-    assertThat(Objects.annotations(set())).doesNotContainKey(Labels.DISABLE_CREATE);
+    assertThat(world.deployment().getMetadata().getFinalizers()).contains(OF_DEPLOYMENT);
+    assertThat(set().getMetadata().getFinalizers()).contains(OF_SET);
+    assertThat(Objects.annotations(set())).containsEntry(Labels.DISABLE_CREATE, "false");
+    assertThat(listMachineUids()).hasSize(2).isEqualTo(machines);
+  }
+
+  private List<String> listMachineUids() {
+    return world.cluster.all(Machine.class).stream()
+        .map(one -> one.getMetadata().getUid())
+        .toList();
   }
 
   private void startTopology() {

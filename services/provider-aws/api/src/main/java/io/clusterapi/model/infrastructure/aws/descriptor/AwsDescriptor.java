@@ -17,8 +17,6 @@ import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.conversion.ProviderConversions;
 import io.clusterapi.model.conversion.VersionPair;
-import io.clusterapi.model.feature.Feature;
-import io.clusterapi.model.feature.ProviderFeatures;
 import io.clusterapi.model.move.UpstreamLayout;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -30,11 +28,7 @@ import java.util.stream.Stream;
 
 /** Describes the provider for Amazon Web Services. */
 public final class AwsDescriptor
-    implements ProviderDescriptor,
-        ProviderFeatures,
-        UpstreamLayout.Source,
-        ProviderRules,
-        ProviderConversions {
+    implements ProviderDescriptor, UpstreamLayout.Source, ProviderRules, ProviderConversions {
   public static final String NAME = "aws";
 
   @Override
@@ -80,11 +74,6 @@ public final class AwsDescriptor
             "EKSConfig(Template)?",
             "EKS with Amazon Linux 2",
             "use a NodeadmConfig with Amazon Linux 2023"));
-  }
-
-  @Override
-  public List<Feature> features() {
-    return AwsFeatures.ALL;
   }
 
   @Override

@@ -14,8 +14,6 @@ import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
-import io.clusterapi.model.feature.Feature;
-import io.clusterapi.model.feature.ProviderFeatures;
 import io.clusterapi.model.infrastructure.azure.AzureClusterIdentitySpec;
 import io.clusterapi.model.infrastructure.azure.aks.AsoReferences;
 import io.clusterapi.model.infrastructure.azure.aks.AsoRules;
@@ -34,7 +32,7 @@ import java.util.stream.Stream;
  * identity.
  */
 public final class AzureDescriptor
-    implements ProviderDescriptor, ProviderFeatures, UpstreamLayout.Source, ProviderRules {
+    implements ProviderDescriptor, UpstreamLayout.Source, ProviderRules {
   public static final String NAME = "azure";
 
   @Override
@@ -73,11 +71,6 @@ public final class AzureDescriptor
         Stream.of("orchestratorVersion", "osSKU", "enableFIPS", "securityProfile", "creationData")
             .map(field -> "/spec/resources/0/spec/" + field)
             .toList());
-  }
-
-  @Override
-  public List<Feature> features() {
-    return AzureFeatures.ALL;
   }
 
   @Override

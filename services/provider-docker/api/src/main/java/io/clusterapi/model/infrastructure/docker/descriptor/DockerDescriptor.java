@@ -7,15 +7,13 @@ import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
-import io.clusterapi.model.feature.Feature;
-import io.clusterapi.model.feature.ProviderFeatures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Describes the provider whose machines are containers of Docker or Podman. */
-public final class DockerDescriptor implements ProviderDescriptor, ProviderFeatures, ProviderRules {
+public final class DockerDescriptor implements ProviderDescriptor, ProviderRules {
   public static final String NAME = "docker";
 
   @Override
@@ -31,11 +29,6 @@ public final class DockerDescriptor implements ProviderDescriptor, ProviderFeatu
   @Override
   public String namespace() {
     return "capd-system";
-  }
-
-  @Override
-  public List<Feature> features() {
-    return List.of(Feature.field(2, "DevCluster", "status.publishedEndpoint"));
   }
 
   @Override

@@ -12,8 +12,6 @@ import io.clusterapi.model.admission.ProviderRules;
 import io.clusterapi.model.admission.Rules;
 import io.clusterapi.model.conversion.ProviderConversions;
 import io.clusterapi.model.conversion.VersionPair;
-import io.clusterapi.model.feature.Feature;
-import io.clusterapi.model.feature.ProviderFeatures;
 import io.clusterapi.model.move.UpstreamLayout;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +21,7 @@ import java.util.stream.Stream;
 
 /** Describes the provider for VMware vSphere. */
 public final class VSphereDescriptor
-    implements ProviderDescriptor,
-        ProviderFeatures,
-        UpstreamLayout.Source,
-        ProviderRules,
-        ProviderConversions {
+    implements ProviderDescriptor, UpstreamLayout.Source, ProviderRules, ProviderConversions {
   public static final String NAME = "vsphere";
 
   @Override
@@ -43,11 +37,6 @@ public final class VSphereDescriptor
   @Override
   public String namespace() {
     return "capv-system";
-  }
-
-  @Override
-  public List<Feature> features() {
-    return VSphereFeatures.ALL;
   }
 
   @Override
