@@ -28,12 +28,7 @@ public final class PausedCondition {
             now);
     conditions =
         Reconciling.set(
-            conditions,
-            Reconciling.ofPausedCluster(conditions),
-            Optional.empty(),
-            Conditions.has(conditions, Reconciling.TYPE),
-            generation,
-            now);
+            conditions, Reconciling.ofPausedCluster(conditions), Optional.empty(), generation, now);
     next.withObject("/status").set("conditions", Mapper.json().valueToTree(conditions));
     return next.equals(cluster.object())
         ? Optional.empty()
