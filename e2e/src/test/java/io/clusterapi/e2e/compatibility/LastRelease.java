@@ -101,11 +101,14 @@ public final class LastRelease {
     return new Output(exitCode, out.toString(), err.toString());
   }
 
-  /** Builds the release's clusterctl from Git's history, and returns the program's directory. */
-  public static Path buildClusterctl(Path scratch) throws IOException {
+  /**
+   * Returns a checkout of the release with all its programs, built from Git's history in {@code
+   * scratch}. The property {@code capi.e2e.newest-release} names one that is built already.
+   */
+  public static Path build(Path scratch) throws IOException {
     String checkout = System.getProperty("capi.e2e.newest-release", "");
     if (!checkout.isEmpty()) {
-      return Path.of(checkout, "clusterctl").toAbsolutePath();
+      return Path.of(checkout).toAbsolutePath();
     }
     String script =
         """
@@ -115,14 +118,14 @@ public final class LastRelease {
         }
         git archive "$1" | tar -x -C "$2"
         cd "$2"
-        mvn -B -ntp -q -Pprograms -pl clusterctl -am package -DskipTests
+        mvn -B -ntp -q -Pprograms package -DskipTests
         """;
     String commit = Manual.text(DIRECTORY.resolve("commit.txt")).strip();
     String target = Files.createDirectories(scratch).toString();
     Commands.run(
         new ProcessBuilder("bash", "-eo", "pipefail", "-c", script, "bash", commit, target)
             .directory(Settings.root().toFile()));
-    return scratch.resolve("clusterctl");
+    return scratch.toAbsolutePath();
   }
 
   static Bundle parse(String manifest) {
