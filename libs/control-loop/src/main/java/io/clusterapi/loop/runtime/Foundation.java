@@ -58,15 +58,18 @@ class Foundation {
   /** Called before the channels connect. */
   void lay(@Observes @Priority(Interceptor.Priority.PLATFORM_BEFORE) StartupEvent event) {
     CompletableFuture<Boolean> leads = new CompletableFuture<>();
-    CompletableFuture<Void> topicsThere =
-        CompletableFuture.runAsync(() -> topics.run(PATIENCE, leads::join), TopicSetup.OWN_THREAD);
+    CompletableFuture<Void> topicsThere;
     try {
       database.retryWhileAway(database::check);
+      if (candidate) {
+        // This comes before the first write to Kafka or to the tables.
+        database.retryWhileAway(migration::refuseOlderProcesses);
+      }
+      topicsThere =
+          CompletableFuture.runAsync(
+              () -> topics.run(PATIENCE, leads::join), TopicSetup.OWN_THREAD);
       // This comes before the lock, so that a process that finds Kafka can lead meanwhile.
       topics.awaitClients();
-      if (candidate) {
-        database.retryWhileAway(migration::refuseUnsafeRoll);
-      }
       laid = candidate && locks.seek(PREDECESSOR_ENDS);
       leads.complete(laid);
       laid = laid && tryToPrepareTables();

@@ -9,6 +9,7 @@ import io.clusterapi.embedded.PostgresSettings;
 import io.clusterapi.embedded.test.EmbeddedServers;
 import io.clusterapi.embedded.test.TestAuthority;
 import io.clusterapi.loop.persistence.migration.Migration;
+import io.clusterapi.model.feature.Builds;
 import io.clusterapi.schemas.WrongSetting;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -169,25 +170,36 @@ class DatabaseTest {
   }
 
   @Test
-  void noServiceStartsBesideOneThatCannotLearnSchemas() throws Exception {
+  void noTableIsMigratedWhileAnOlderProcessOfAnyServiceRuns() throws Exception {
     Database database = database(Map.of("schema", "beside"));
+    Migration migration = new Migration(database);
     try (Connection released = database.jdbc().getConnection();
         Statement statement = released.createStatement()) {
-      statement.execute("create schema released; create table released.inbox (id text)");
-      assertThatCode(new Migration(database)::refuseUnsafeRoll).doesNotThrowAnyException();
+      statement.execute("create schema old_svc; create table old_svc.inbox (id text)");
+      assertThatCode(migration::refuseOlderProcesses).doesNotThrowAnyException();
 
+      String mark = "select pg_advisory_lock_shared(hashtext('capi %s of old_svc'), %d)";
       for (String sign :
           new String[] {
-            "select pg_advisory_lock(hashtextextended('capi leader of released', 0))",
-            "select pg_advisory_unlock_all(); set application_name = 'vertx-pg-client'"
+            "select pg_advisory_lock(hashtextextended('capi leader of old_svc', 0))",
+            "set application_name = 'vertx-pg-client'",
+            "create table old_svc.compatibility (); " + mark.formatted("level", 5),
+            mark.formatted("build", Builds.OLDEST_PEER - 1)
           }) {
-        statement.execute(sign);
-        assertThatThrownBy(new Migration(database)::refuseUnsafeRoll)
+        statement.execute("select pg_advisory_unlock_all(); " + sign);
+        assertThatThrownBy(migration::apply)
+            .as(sign)
             .isInstanceOf(WrongSetting.class)
-            .hasMessageContaining("still running (database schemas released)")
-            .hasMessageContaining("scale the Deployments in capi-system to 0");
+            .hasMessageContaining("still running (old-svc)")
+            .hasMessageContaining("scale the Deployments in capi-system to 0")
+            .hasMessageContaining("systemctl stop capi.target");
       }
-      statement.execute("drop schema released cascade");
+      assertThatThrownBy(() -> statement.execute("table beside.flyway_schema_history"))
+          .hasMessageContaining("does not exist");
+
+      statement.execute("select pg_advisory_unlock_all(); " + BuildMarks.mark("old_svc"));
+      assertThatCode(migration::apply).doesNotThrowAnyException();
+      statement.execute("drop schema old_svc cascade");
     }
   }
 

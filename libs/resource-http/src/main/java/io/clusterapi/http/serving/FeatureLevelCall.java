@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalCall;
 import io.clusterapi.loop.persistence.FeatureLevel;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.feature.Builds;
 import io.clusterapi.model.feature.Features;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -29,11 +30,12 @@ class FeatureLevelCall implements InternalCall {
 
   /**
    * A request may have {@code set}, a new level, or {@code usersAbove}, a level. The answer has the
-   * stored {@code level}, the {@code highest} that all processes know, and the {@code users}.
+   * stored {@code level}, the {@code highest} that all processes know, the {@code users}, and the
+   * {@code build} of this process.
    */
   @Override
   public Uni<ObjectNode> answer(JsonNode request) {
-    ObjectNode answer = Mapper.json().createObjectNode();
+    ObjectNode answer = Mapper.json().createObjectNode().put("build", Builds.CURRENT);
     Features above = Features.BUILT_IN.above(request.path("usersAbove").asInt(Integer.MAX_VALUE));
     Uni<Void> written =
         request.has("set") ? level.set(request.get("set").asInt()) : Uni.createFrom().voidItem();

@@ -2,6 +2,7 @@ package io.clusterapi.loop.persistence.migration;
 
 import io.clusterapi.loop.database.BuildMarks;
 import io.clusterapi.loop.database.Database;
+import io.clusterapi.model.feature.Builds;
 import io.clusterapi.model.feature.Features;
 import io.clusterapi.schemas.KnownSchemas;
 import io.clusterapi.schemas.WrongSetting;
@@ -52,22 +53,15 @@ final class Compatibility {
         });
   }
 
-  /** Releases 0.1 and 0.2 cannot learn schemas: they would set this build's records aside. */
-  void refuseUnsafeRoll() {
+  /** The services of one management plane read each other's records, so all schemas count. */
+  void refuseOlderProcesses() {
     inSession(
         connection -> {
-          if (query(connection, "select to_regclass('compatibility')").get(0) != null) {
-            return;
-          }
-          List<String> older = query(connection, BuildMarks.SERVICES_WITHOUT_LEVELS);
+          List<String> older = query(connection, BuildMarks.OLDER_SERVICES);
           if (!older.isEmpty()) {
             throw new WrongSetting(
-                ("Services of an older version are still running (database schemas %s), and they cannot"
-                        + " read the events that this version publishes."
-                        + " Stop all services before you start this version: scale the Deployments in capi-system"
-                        + " to 0, wait until their Pods are gone, and apply the manifests again."
-                        + " clusterctl upgrade apply performs these steps for you.")
-                    .formatted(String.join(", ", older)));
+                Builds.describeMixedStart(
+                    older.stream().map(schema -> schema.replace('_', '-')).toList()));
           }
         });
   }

@@ -63,24 +63,31 @@ public class Migration {
   /**
    * Applies the missing migrations. Blocks.
    *
-   * @throws WrongSetting when the tables rule this build out
+   * @throws WrongSetting when the tables rule this build out, or this build a running process
    */
   public void apply() {
     Flyway usual = flyway(database.jdbc());
     MigrationInfoService migrations = usual.info();
     refuseNewer(migrations);
-    // Without a pending migration, this call only compares the checksums.
-    (migrations.pending().length == 0 ? usual : flyway(database.jdbc(LONGEST_STATEMENT))).migrate();
+    if (migrations.pending().length == 0) {
+      // This call only compares the checksums.
+      usual.migrate();
+    } else {
+      refuseOlderProcesses();
+      flyway(database.jdbc(LONGEST_STATEMENT)).migrate();
+      // A process that has started meanwhile saw the old tables. Any later one sees the new ones.
+      refuseOlderProcesses();
+    }
     compatibility.recordBuild();
   }
 
   /**
    * Changes nothing. Blocks.
    *
-   * @throws WrongSetting when services of a build run that cannot read the records of this one
+   * @throws WrongSetting when a process runs that this build rules out
    */
-  public void refuseUnsafeRoll() {
-    compatibility.refuseUnsafeRoll();
+  public void refuseOlderProcesses() {
+    compatibility.refuseOlderProcesses();
   }
 
   /**

@@ -2,9 +2,11 @@ package io.clusterapi.loop.persistence.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.model.feature.Builds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,6 +20,7 @@ class MigrationRulesTest {
   /** The last migration of the first build with feature levels. No build rolls to that one. */
   private static final int FIRST_ROLLING_BUILD = 9;
 
+  private static final Path MIGRATIONS = Path.of("src/main/resources/db/capi");
   private static final Pattern OLDEST =
       Pattern.compile("update compatibility set oldest_build = (\\d+);");
   private static final Pattern BREAKING =
@@ -27,13 +30,25 @@ class MigrationRulesTest {
 
   @Test
   void eachLaterMigrationOnlyAddsOrRulesOutTheBuildsThatItBreaks() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("src/main/resources/db/capi"))) {
+    try (Stream<Path> files = Files.list(MIGRATIONS)) {
       for (Path file : files.toList()) {
-        int version = Integer.parseInt(file.getFileName().toString().replaceAll("^V|__.*", ""));
-        if (version > FIRST_ROLLING_BUILD) {
+        if (parseVersion(file) > FIRST_ROLLING_BUILD) {
           assertThat(findProblem(Files.readString(file))).as("%s", file).isEmpty();
         }
       }
+    }
+  }
+
+  @Test
+  void theNumbersOfTheBuildAreThoseOfItsNewestMigration() throws IOException {
+    try (Stream<Path> files = Files.list(MIGRATIONS)) {
+      Path newest =
+          files.max(Comparator.comparingInt(MigrationRulesTest::parseVersion)).orElseThrow();
+
+      assertThat(Builds.CURRENT).as("Builds.CURRENT").isEqualTo(parseVersion(newest));
+      assertThat(Files.readString(newest))
+          .as("Builds.OLDEST_PEER")
+          .contains("set oldest_build = %d;".formatted(Builds.OLDEST_PEER));
     }
   }
 
@@ -50,6 +65,10 @@ class MigrationRulesTest {
         .isPresent();
     assertThat(findProblem("alter table a drop column b;" + oldest.formatted(8))).isPresent();
     assertThat(findProblem("alter table a drop column b;" + oldest.formatted(12))).isEmpty();
+  }
+
+  private static int parseVersion(Path file) {
+    return Integer.parseInt(file.getFileName().toString().replaceAll("^V|__.*", ""));
   }
 
   private static Optional<String> findProblem(String migration) {

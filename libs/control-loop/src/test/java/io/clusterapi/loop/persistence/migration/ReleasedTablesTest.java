@@ -59,7 +59,7 @@ class ReleasedTablesTest {
             .containsExactly("0");
         assertThat(
                 texts(connection, "select feature_level from %s.compatibility".formatted(schema)))
-            .containsExactly("1");
+            .containsExactly("5");
       }
     } finally {
       postgres.kill();
