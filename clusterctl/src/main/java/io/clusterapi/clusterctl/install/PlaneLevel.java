@@ -30,11 +30,19 @@ public record PlaneLevel(ApiClient api) {
         "set the feature level");
   }
 
-  /** The features of this build above the stored level. Only new kinds and fields need the call. */
+  /**
+   * The features of this build above the stored level. Fails below the first level of this build,
+   * which cannot tell what such a management plane would ignore.
+   */
   public Features findSwitchedOff() {
-    return Features.BUILT_IN.kinds().isEmpty()
-        ? Features.BUILT_IN
-        : Features.BUILT_IN.above(read().level());
+    int level = read().level();
+    if (level < Features.FIRST_LEVEL) {
+      throw Text.failure(
+          "The target has feature level %d, but this clusterctl needs at least level %d."
+              .formatted(level, Features.FIRST_LEVEL),
+          "Upgrade the target first. Start with clusterctl upgrade plan.");
+    }
+    return Features.BUILT_IN.above(level);
   }
 
   private State call(ObjectNode request, String action) {
