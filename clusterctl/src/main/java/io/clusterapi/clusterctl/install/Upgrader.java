@@ -21,8 +21,13 @@ public final class Upgrader {
   private static final String PRUNE_ROLLED =
       "3. Remove the objects that only the old version needs";
   private static final String RESTORE =
-      "To roll back, scale the Deployments in capi-system to 0, restore PostgreSQL and Kafka"
-          + " from before the upgrade, and run:\n  clusterctl upgrade rollback --data-restored";
+      "To roll back, scale the Deployments in capi-system to 0, and restore PostgreSQL from before"
+          + " the upgrade. Keep Kafka as it is, unless the old release is older than 0.8. Then"
+          + " run:\n  clusterctl upgrade rollback --data-restored";
+  private static final String COMPARE =
+      "The changes since the backup are lost, but the clouds may have newer instances. Apply your"
+          + " latest manifests, and then use the clusterctl of %s to adopt those instances and"
+          + " resume the clusters:\n  clusterctl restore --in-place --force";
 
   private final Host host;
   private final InventoryStore store;
@@ -57,8 +62,7 @@ public final class Upgrader {
                   rolls
                       ? "\nIf a step fails, the upgrade is rolled back."
                       : "\nIf step 1 or 2 fails, the upgrade is rolled back. From step 3 on,"
-                          + " the old version cannot read the data: back up PostgreSQL and"
-                          + " Kafka first.");
+                          + " the old version cannot read the data: back up PostgreSQL first.");
               host.say("To upgrade, run clusterctl upgrade apply with the same options.");
             });
   }
@@ -94,8 +98,7 @@ public final class Upgrader {
     }
     store.save(store.current().in(Inventory.Phase.SWITCHING).writtenBy(next));
     host.say(rolls ? ROLL : START);
-    orGoBack(
-        rolls ? () -> workloads.roll(store.current().settled(), next, false) : () -> start(next));
+    orGoBack(rolls ? () -> workloads.roll(next, false) : () -> start(next));
     host.say(rolls ? PRUNE_ROLLED : PRUNE);
     store.prune(id -> true);
     store.save(store.current().in(Inventory.Phase.INSTALLED));
@@ -127,6 +130,9 @@ public final class Upgrader {
       lowerLevel(older, force);
     }
     goBack(dataRestored);
+    if (dataRestored) {
+      host.say(COMPARE.formatted(known.previous().title()));
+    }
   }
 
   /** The older services start at any level, so a broken management API does not block the way. */
@@ -229,7 +235,7 @@ public final class Upgrader {
     }
     prepare(old);
     if (reached == Inventory.Phase.SWITCHING && rolls) {
-      workloads.roll(store.current().release(), old, true);
+      workloads.roll(old, true);
     } else if (reached != Inventory.Phase.TRYING) {
       start(old);
     }

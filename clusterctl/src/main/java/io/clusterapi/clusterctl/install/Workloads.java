@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.install;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
@@ -43,7 +44,7 @@ record Workloads(Host host) {
    * Replaces the Pods of one service after the other, and waits until the old ones have ended. The
    * newer gateway routes kinds that only the newer services have, so it comes last and goes first.
    */
-  void roll(Release running, Release release, boolean back) {
+  void roll(Release release, boolean back) {
     endTrial();
     startServers(release);
     List<ObjectId> services =
@@ -52,9 +53,6 @@ record Workloads(Host host) {
             .sorted(Comparator.comparing(id -> id.name().equals("gateway") != back))
             .toList();
     for (ObjectId service : services) {
-      if (!back && service.name().equals("gateway")) {
-        new GatewayHandover(host, release).takeOverFrom(running);
-      }
       host.apply(release, service::equals);
       awaitRollout(List.of(service));
       host.say("   " + service.name() + " has been replaced");
@@ -115,7 +113,8 @@ record Workloads(Host host) {
 
   /**
    * Runs one Pod of a service until it is ready. The Pod gets no requests and never leads, so it
-   * migrates nothing. That tests the image, the settings and the way to the servers.
+   * migrates nothing, and as a gateway it reads no manifests. That tests the image, the settings
+   * and the way to the servers.
    */
   void trial(ObjectNode deployment) {
     String service = ObjectId.of(deployment).name();
@@ -152,12 +151,14 @@ record Workloads(Host host) {
         .set("labels", template.withObject("/metadata/labels").put(NAME, TRIAL));
     ObjectNode spec = template.withObjectProperty("spec").put("restartPolicy", "Never");
     spec.remove("topologySpreadConstraints");
-    spec.withObject("/containers/0")
-        .put("terminationMessagePolicy", "FallbackToLogsOnError")
-        .withArrayProperty("env")
-        .addObject()
-        .put("name", "capi.leadership.candidate")
-        .put("value", "false");
+    ArrayNode env =
+        spec.withObject("/containers/0")
+            .put("terminationMessagePolicy", "FallbackToLogsOnError")
+            .withArrayProperty("env");
+    env.addObject().put("name", "capi.leadership.candidate").put("value", "false");
+    if (ObjectId.of(deployment).name().equals("gateway")) {
+      env.addObject().put("name", "mp.messaging.incoming.manifests.enabled").put("value", "false");
+    }
     return pod.set("spec", spec);
   }
 }

@@ -119,8 +119,7 @@ public final class UpgradeStack {
 
     @Option(
         names = "--data-restored",
-        description =
-            "Confirms that you have restored PostgreSQL and Kafka to their state before the upgrade.")
+        description = "Confirms that you have restored PostgreSQL to its state before the upgrade.")
     private boolean dataRestored;
 
     @Option(names = "--force", description = FORCE)

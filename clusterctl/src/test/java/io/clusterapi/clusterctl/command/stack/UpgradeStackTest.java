@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.install.DataFormat;
+import io.clusterapi.model.feature.Features;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,9 +14,6 @@ import org.junit.jupiter.api.Test;
 
 @Tag("ci")
 class UpgradeStackTest extends HostClusterTest {
-  /** The inventories of the first releases lack these fields. */
-  private static final String LEVELS = ",\"featureLevel\":\\d+,\"oldestBuild\":\\d+";
-
   /** The other writes of an upgrade in these tests change nothing. */
   private static final String STEP = ".*/(configmaps|cronjobs|pods|deployments|featurelevels).*";
 
@@ -52,9 +50,8 @@ class UpgradeStackTest extends HostClusterTest {
     ok("init --image-tag old");
     editInventory(
         text ->
-            text.replace(Version.read(), "0.0.9")
-                .replace(",\"V3 leadership\"", "")
-                .replaceAll(LEVELS, "")
+            asRuledOut(text)
+                .replace(Version.read(), "0.8.0")
                 .replace(DataFormat.builtIn().events(), "older"));
     showUnchanging("init", "upgrade plan");
     ObjectNode untouched = server.object(DEPLOYMENTS + "gateway");
@@ -68,19 +65,6 @@ class UpgradeStackTest extends HostClusterTest {
     show("upgrade rollback --data-restored");
     assertThat(runningTags()).containsExactly("old");
     assertGolden("upgrade-stack-migrations.txt");
-  }
-
-  @Test
-  void theLevelRisesAfterAnUpgradeFromRelease03AndFallsWithItsRollback() {
-    ok("init --image-tag old");
-    editInventory(text -> text.replaceAll("\"featureLevel\":\\d+", "\"featureLevel\":1"));
-
-    ok("upgrade apply --image-tag next");
-    assertThat(out.toString()).contains("trying machine-svc");
-    assertThat(server.level).isGreaterThan(1);
-
-    ok("upgrade rollback");
-    assertThat(server.level).isOne();
   }
 
   @Test
@@ -117,7 +101,7 @@ class UpgradeStackTest extends HostClusterTest {
   @Test
   void noNewServiceStartsWhileAnOldPodShutsDown() {
     ok("init");
-    editInventory(text -> text.replaceAll(LEVELS, ""));
+    editInventory(UpgradeStackTest::asRuledOut);
     ObjectNode pod = object("v1", "Pod", "slow");
     pod.withObjectProperty("metadata")
         .put("namespace", "capi-system")
@@ -163,11 +147,11 @@ class UpgradeStackTest extends HostClusterTest {
       AtomicInteger stepsLeft = new AtomicInteger(-1);
       for (int step = 0; stepsLeft.get() < 0; step += STRIDE) {
         if (stops) {
-          editInventory(text -> text.replaceAll(LEVELS, ""));
+          editInventory(UpgradeStackTest::asRuledOut);
         }
         String tag = stops + "-" + step;
         String upgrade = "upgrade apply --image-tag %s --env TAG=%s".formatted(tag, tag);
-        server.level = 1;
+        server.level = Features.FIRST_LEVEL;
         stepsLeft.set(step);
         server.unavailable =
             request ->
@@ -198,14 +182,22 @@ class UpgradeStackTest extends HostClusterTest {
           versionsAtOnce.accumulateAndGet(runningTags().size(), Math::max);
         };
 
-    editInventory(text -> text.replaceAll(LEVELS, ""));
+    editInventory(
+        text -> asRuledOut(text).replaceAll(",\"featureLevel\":\\d+,\"oldestBuild\":\\d+", ""));
     ok("upgrade apply --image-tag second");
-    editInventory(text -> text.replaceAll("(\"V7 addresses\")[^]]*", "$1"));
+    editInventory(UpgradeStackTest::asRuledOut);
     ok("upgrade apply --image-tag third");
 
     assertThat(runningTags()).containsExactly("third");
     assertThat(versionsAtOnce).hasValue(1);
     assertThat(run("upgrade", "rollback")).isOne();
     assertThat(err.toString()).contains("--data-restored");
+  }
+
+  /** The inventory with the tables of release 0.8. */
+  private static String asRuledOut(String inventory) {
+    return inventory
+        .replaceAll("(\"V17 stale planes\")[^]]*", "$1")
+        .replaceAll("\"oldestBuild\":\\d+", "\"oldestBuild\":9");
   }
 }
