@@ -48,7 +48,7 @@ final class BusyInstallation implements AutoCloseable {
   private final Path folder;
   private final SimulatedHost host;
   private final Traffic traffic;
-  private Optional<Path> pods = Optional.empty();
+  private volatile Optional<Path> pods = Optional.empty();
   private Kubectl kubectl;
 
   /** Starts the host cluster. {@code images} changes the images of this build, or adds others. */
@@ -69,17 +69,22 @@ final class BusyInstallation implements AutoCloseable {
 
   /** Installs the build of this clusterctl, makes the first cluster, and starts the users. */
   void install(Path clusterctl) throws Exception {
+    installWithoutUsers(clusterctl, 2);
+    startUsers();
+  }
+
+  void installWithoutUsers(Path clusterctl, int replicas) throws Exception {
     kubectl = Kubectl.orSkip(folder, host.kubeconfig());
     OverlayTest.pointToTheSimulatedClouds(kubectl);
     run(
         clusterctl,
         0,
-        "init --infrastructure aws --replicas 2 --wait-providers --set capi.provider.rate-limits=false"
+        "init --infrastructure aws --wait-providers --set capi.provider.rate-limits=false"
+            + (" --replicas " + replicas)
             + " --set capi.aws.endpoint=http://clouds:"
             + host.cloudPort());
     makeCluster();
     awaitAvailable(1);
-    startUsers();
   }
 
   /** Lets the users make clusters, until there are this many. */
@@ -103,13 +108,23 @@ final class BusyInstallation implements AutoCloseable {
     assertThat(traffic.failures()).isEmpty();
     assertThat(traffic.endedWatches()).isPositive();
     assertThat(countInLogs("cannot be read") + countInLogs("and is skipped")).isZero();
-    // The wording of release 0.7 and older.
-    assertThat(countInLogs("is left out")).isZero();
     assertThat(findDeadLetterFiles()).isNotEmpty().allMatch(file -> file.toFile().length() == 0);
-    assertThat(host.live().findValuesAsText("type"))
-        .as("one instance for each Machine")
-        .filteredOn("instance"::equals)
-        .hasSize(2 * CLUSTERS + 1);
+    assertThat(listInstances()).as("one instance for each Machine").hasSize(2 * CLUSTERS + 1);
+  }
+
+  /** The IDs of the instances that exist in the cloud. */
+  List<String> listInstances() throws Exception {
+    return host.live().findParents("type").stream()
+        .filter(entry -> entry.path("type").asText().equals("instance"))
+        .map(entry -> entry.required("id").asText())
+        .sorted()
+        .toList();
+  }
+
+  /** The directory that stands for the volume of a claim. */
+  Path findVolume(String claim) throws Exception {
+    String uid = kubectl.ok("get", "pvc", SYSTEM, claim, "--output=jsonpath={.metadata.uid}");
+    return pods.orElseThrow().resolveSibling("claims").resolve(uid);
   }
 
   List<String> listImages() throws Exception {
@@ -124,14 +139,24 @@ final class BusyInstallation implements AutoCloseable {
             .split(" "));
   }
 
-  /** Runs the jar of a clusterctl, and returns its output. */
+  /** Runs a command of a clusterctl's jar that changes the installation, and returns its output. */
   String run(Path clusterctl, int exitCode, String line) throws Exception {
+    return runJar(
+        clusterctl,
+        exitCode,
+        line + " --wait-provider-timeout=" + OverlayTest.patience().toSeconds());
+  }
+
+  String restoreInPlace(Path clusterctl) throws Exception {
+    return runJar(clusterctl, 0, "restore --in-place --force");
+  }
+
+  private String runJar(Path clusterctl, int exitCode, String line) throws Exception {
     List<String> command =
         new ArrayList<>(List.of(JavaCommand.program(), "-XX:TieredStopAtLevel=1", "-jar"));
     command.add(clusterctl.toString());
     command.addAll(List.of(line.split(" ")));
     command.add("--kubeconfig=" + host.kubeconfig());
-    command.add("--wait-provider-timeout=" + OverlayTest.patience().toSeconds());
     System.out.printf("%s $ clusterctl %s%n", Instant.now(), line);
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {

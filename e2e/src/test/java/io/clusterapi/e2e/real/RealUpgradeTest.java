@@ -2,12 +2,12 @@ package io.clusterapi.e2e.real;
 
 import static io.clusterapi.e2e.real.RealCluster.NAMESPACE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.e2e.Caller;
+import io.clusterapi.e2e.compatibility.LastRelease;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.image.ImageBuild;
@@ -35,8 +35,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The newest release manages itself on real nodes. It is upgraded, restarted and rolled back, while
- * a user writes through the host and never retries.
+ * The last release manages itself on real nodes. It is upgraded with downtime, restarted while a
+ * user writes through the host and never retries, and rolled back from a dump of its database.
  */
 @Tag("long")
 @Tag("real")
@@ -49,6 +49,7 @@ class RealUpgradeTest {
   private static final int RESTARTS = 10;
 
   @TempDir static Path folder;
+  private static Path release;
   private static RealCluster cluster;
   private static Shell shell;
   private static List<String> releasedImages;
@@ -57,11 +58,10 @@ class RealUpgradeTest {
   @BeforeAll
   @Timeout(40 * 60)
   static void bootstrapTheRelease() throws IOException {
-    String checkout = System.getProperty("capi.e2e.newest-release", "");
-    assumeTrue(!checkout.isEmpty(), "capi.e2e.newest-release names no built checkout");
+    release = LastRelease.build(folder.resolve("release"));
     shell = Shell.in(folder);
     cluster = new RealCluster("real-upgrade-");
-    cluster.bootstrap(Path.of(checkout), "--skip-scaling");
+    cluster.bootstrap(release, "--skip-scaling");
     releasedImages = listImages();
     machines = listMachines();
     new ImageBuild(
@@ -88,24 +88,22 @@ class RealUpgradeTest {
 
   @Test
   @Order(1)
-  void anUpgradeIsKilledHalfwayAndRunsAgain() throws Throwable {
-    writeDuring(
-        "the upgrade",
-        () -> {
-          Process upgrade =
-              shell.start(
-                  "exec clusterctl upgrade apply --kubeconfig "
-                      + cluster.bootstrapFolder().kubeconfig());
-          try {
-            cluster.until(
-                "a service has its new image",
-                () -> !upgrade.isAlive() || !listImages().equals(releasedImages));
-            assertThat(upgrade.isAlive()).as("the upgrade still runs").isTrue();
-          } finally {
-            upgrade.destroyForcibly().waitFor();
-          }
-          assertThat(clusterctl("upgrade apply")).contains("An earlier upgrade has not finished.");
-        });
+  void anUpgradeIsKilledHalfwayAndRunsAgain() throws Exception {
+    kubectl("exec postgres-0 -- pg_dump -U capi --create --clean capi > capi.sql");
+    Process upgrade =
+        shell.start(
+            "exec clusterctl upgrade apply --kubeconfig " + cluster.bootstrapFolder().kubeconfig());
+    try {
+      cluster.until(
+          "a service has its new image",
+          () -> !upgrade.isAlive() || !listImages().equals(releasedImages));
+      assertThat(upgrade.isAlive()).as("the upgrade still runs").isTrue();
+    } finally {
+      upgrade.destroyForcibly().waitFor();
+    }
+    assertThat(clusterctl("upgrade apply")).contains("An earlier upgrade has not finished.");
+    cluster.awaitReady(1, 1);
+    assertThat(listMachines()).isEqualTo(machines);
     assertThat(listImages())
         .hasSameSizeAs(SERVICES)
         .allMatch(image -> image.endsWith(Clusterctl.version()));
@@ -141,9 +139,16 @@ class RealUpgradeTest {
 
   @Test
   @Order(4)
-  void theReleaseComesBackWithTheSameMachines() throws Throwable {
-    writeDuring("the rollback", () -> clusterctl("upgrade rollback"));
+  void theReleaseComesBackWithTheSameMachines() {
+    kubectl("scale deployment --all --replicas 0");
+    cluster.until("the services have stopped", () -> listPods().isEmpty());
+    kubectl("exec -i postgres-0 -- psql -U capi -v ON_ERROR_STOP=1 postgres < capi.sql");
+    clusterctl("upgrade rollback --data-restored");
     assertThat(listImages()).isEqualTo(releasedImages);
+    shell.run(
+        "'%s' restore --in-place --force --kubeconfig '%s'"
+            .formatted(
+                release.resolve("clusterctl/clusterctl"), cluster.bootstrapFolder().kubeconfig()));
     cluster.awaitReady(1, 1);
     assertThat(listMachines()).isEqualTo(machines);
   }
