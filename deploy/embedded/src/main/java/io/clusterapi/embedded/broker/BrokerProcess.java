@@ -21,7 +21,6 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
-import org.apache.kafka.server.common.MetadataVersion;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
 
 /**
@@ -154,8 +153,6 @@ public final class BrokerProcess implements CreateTopicPolicy {
           .setScramArguments(scramUsers(properties))
           // A run that was killed while formatting leaves some of the files; they are written anew.
           .setIgnoreFormatted(true)
-          // After a rollback to 0.7, Kafka 4.1 must be able to open the files.
-          .setReleaseVersion(MetadataVersion.IBP_4_1_IV1)
           .setPrintStream(print)
           .run();
       // Kafka does not flush bootstrap.checkpoint, and cannot start with an empty one.

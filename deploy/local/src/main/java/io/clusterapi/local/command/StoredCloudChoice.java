@@ -73,11 +73,6 @@ final class StoredCloudChoice {
     choose(asked, null);
   }
 
-  /** An earlier release may switch the clouds without updating the file. */
-  void forget() throws IOException {
-    Files.deleteIfExists(file());
-  }
-
   private CloudChoice choose(CloudChoice asked, CloudChoice implied) throws IOException {
     if (Files.isRegularFile(file().getParent())) {
       throw Text.failure(

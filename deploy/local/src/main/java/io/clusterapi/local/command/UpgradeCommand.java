@@ -96,7 +96,8 @@ final class UpgradeCommand {
       @Option(
               names = "--restore-data",
               description =
-                  "On a server that was set up with capi install, also restores the data from before the upgrade.")
+                  "On a server that was set up with capi install, also restores the data from before the upgrade."
+                      + " Required if the earlier release cannot read the upgraded data.")
           boolean restoreData,
       @Option(names = "--allow-outage", description = ALLOW_OUTAGE) boolean allowOutage)
       throws IOException {
@@ -114,7 +115,6 @@ final class UpgradeCommand {
           "Roll back without --restore-data, or restore a backup.");
     }
     upgrade(options).rollBack(force);
-    StoredCloudChoice.of(options).forget();
   }
 
   // Other releases call the hidden commands, so they must stay.

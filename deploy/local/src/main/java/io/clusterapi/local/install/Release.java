@@ -29,6 +29,11 @@ public record Release(Path source, String name) {
             : Clusterctl.version() + "-" + buildId(source));
   }
 
+  /** The name without the build. */
+  public String version() {
+    return name.replaceFirst("-[^-]*$", "");
+  }
+
   /** The directory of the copy. */
   public Path directory(InstallLayout layout) {
     return layout.releases().resolve(name);

@@ -48,9 +48,8 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
         root.relativize(layout.settings()).toString(),
         installation.appliedSettings().without(ServiceNetwork.ADDRESS).text());
     texts.put(root.relativize(layout.environment()).toString(), environment.render());
-    String release = installation.currentRelease().orElseThrow().name();
     return new JoinFile(
-            release.substring(0, release.lastIndexOf('-')),
+            installation.currentRelease().orElseThrow().version(),
             texts,
             new SharedKeys(layout.state().root()).read(),
             ServiceUser.id(installation.host()).orElse(null))

@@ -30,6 +30,12 @@ public record InstallationRollback(
     boolean force,
     boolean allowOutage,
     Consumer<String> out) {
+  private static final String RESTORE_BACKUPS =
+      "Run on each server: "
+          + UpgradeTurn.STOP
+          + "\nThen restore PostgreSQL and Kafka from your backups from before the upgrade, and run:"
+          + " sudo capi upgrade rollback";
+
   public void run() {
     InstallLayout layout = installation.layout();
     try (UpgradeTurn turn = new UpgradeTurn(installation.options())) {
@@ -103,14 +109,21 @@ public record InstallationRollback(
       throw new Failure(
           "Release %s cannot run here. %s".formatted(previous.name(), message(checked)), "");
     }
-    if (!allowOutage) {
-      turn.requireStandby();
-    }
     Options options = installation.options();
     Optional<Backup.Contents> copy =
         new Backup(options.state())
             .contents()
             .filter(any -> record.hasCopy() && new ExternalServers(options).isAllEmbedded());
+    DataFormat format = ReleaseFormat.read(previous.source());
+    boolean runsBeside = format.runsBeside(ReleaseFormat.read(installation.layout().current()));
+    if (!runsBeside) {
+      if (!restoreData) {
+        requireEarlierTables(previous, format, copy.isPresent());
+      }
+      turn.requireOthersStoppedOrOn(previous);
+    } else if (!allowOutage) {
+      turn.requireStandby();
+    }
     if (restoreData) {
       StoredData before =
           copy.orElseThrow(
@@ -118,24 +131,45 @@ public record InstallationRollback(
                       new Failure(
                           "--restore-data: there is no copy of the data from before the upgrade."
                               + " An upgrade copies the data only if both PostgreSQL and Kafka are embedded.",
-                          "Roll back without --restore-data, or restore a backup."))
+                          runsBeside
+                              ? "Roll back without --restore-data, or restore a backup."
+                              : RESTORE_BACKUPS))
               .data();
       if (!force) {
         stopIfMachinesMatch(before);
       }
-      return;
+    } else if (runsBeside) {
+      new LevelRollback(options, out)
+          .lower(() -> StoredData.read(installation), format.featureLevel(), force);
     }
-    DataFormat format = ReleaseFormat.read(previous.source());
-    if (!force && !format.runsBeside(ReleaseFormat.read(installation.layout().current()))) {
+  }
+
+  /**
+   * Without a copy, the operator brings the earlier data back. {@link #force} only excuses a
+   * database that this release cannot open, such as one of another major version.
+   */
+  private void requireEarlierTables(Release previous, DataFormat format, boolean hasCopy) {
+    String cause = "Release %s cannot read the upgraded data.".formatted(previous.name());
+    if (hasCopy) {
       throw new Failure(
-          "Release %s cannot read the upgraded data.".formatted(previous.name()),
-          copy.isPresent()
-              ? "Add --restore-data, which loses the changes since the upgrade."
-              : "Stop all servers, restore PostgreSQL and Kafka from your backups, and repeat the"
-                  + " rollback with --force.");
+          cause,
+          "Restore the data too, which loses the changes since the upgrade:"
+              + " sudo capi upgrade rollback --restore-data");
     }
-    new LevelRollback(options, out)
-        .lower(() -> StoredData.read(installation), format.featureLevel(), force);
+    StoredData stored;
+    try {
+      stored = StoredData.read(installation);
+    } catch (Failure unreadable) {
+      if (force) {
+        return;
+      }
+      throw new Failure(
+          cause + " " + unreadable.getMessage(),
+          "Fix the cause, or add --force if you have restored the data from before the upgrade.");
+    }
+    if (!stored.isKnownTo(format)) {
+      throw new Failure(cause, RESTORE_BACKUPS);
+    }
   }
 
   /** Compares again after the stop, since the services may have created a Machine meanwhile. */

@@ -40,12 +40,19 @@ public record InstallationUpgrade(
       return;
     }
     try (UpgradeTurn turn = new UpgradeTurn(installation.options())) {
-      check(turn);
+      check();
       out.accept("Steps:");
+      boolean rolls = !turn.others().isEmpty() && runsBesidePrevious();
+      if (!turn.others().isEmpty() && !rolls) {
+        out.accept(
+            "  The two releases cannot run side by side. First run on each server that has the"
+                + " earlier release: "
+                + UpgradeTurn.STOP);
+      }
       out.accept(
-          turn.others().isEmpty()
-              ? "  Stop the services. The management API is down until they start again"
-              : "  Stop this server's services. Another server takes over");
+          rolls
+              ? "  Stop this server's services. Another server takes over"
+              : "  Stop the services. The management API is down until they start again");
       if (findSwitched().isEmpty() && copiesData()) {
         out.accept(
             "  Copy the data of Kafka and PostgreSQL to "
@@ -68,24 +75,28 @@ public record InstallationUpgrade(
         raiseLevel(turn);
         return;
       }
-      InstallPlan plan = check(turn);
-      if (!allowOutage && ReleaseFormat.read(previous()).runsBeside(DataFormat.builtIn())) {
+      InstallPlan plan = check();
+      boolean runsBeside = runsBesidePrevious();
+      if (!runsBeside) {
+        turn.requireOthersStoppedOrOn(release);
+      } else if (!allowOutage) {
         turn.requireStandby();
       }
       release.stage(layout(), installation.host());
       new ReleaseFormat().configure(plan);
       UpgradeRecord record = findSwitched().orElseGet(this::stopAndCopy);
-      start(plan);
+      String rollback =
+          "sudo capi upgrade rollback" + (!runsBeside && record.hasCopy() ? " --restore-data" : "");
+      start(plan, rollback);
       record.in(Phase.UPGRADED).write(installation);
       deleteOlderReleases(record);
       raiseLevel(turn);
       out.accept(
-          "This server runs release %s. To roll back: sudo capi upgrade rollback"
-              .formatted(release.name()));
+          "This server runs release %s. To roll back: %s".formatted(release.name(), rollback));
     }
   }
 
-  private InstallPlan check(UpgradeTurn turn) {
+  private InstallPlan check() {
     if (UpgradeRecord.read(layout())
         .filter(last -> last.phase() == Phase.RESTORING || last.phase() == Phase.ROLLING_BACK)
         .isPresent()) {
@@ -115,13 +126,19 @@ public record InstallationUpgrade(
     }
     if (!before.runsBeside(format)) {
       out.accept(
-          "warning: The earlier release cannot read the upgraded data. Take a backup first.");
-      turn.requireOthersStoppedOrOn(Clusterctl.version());
+          copiesData()
+              ? "warning: The earlier release cannot read the upgraded data, so a rollback restores"
+                  + " the data from before the upgrade, and loses later changes."
+              : StoredData.BACKUP_WARNING);
     }
     if (findSwitched().isEmpty() && LocalDatabase.exists(installation.options())) {
       StoredData.read(installation).describeUpgrade(Clusterctl.version(), format, out);
     }
     return plan;
+  }
+
+  private boolean runsBesidePrevious() {
+    return ReleaseFormat.read(previous()).runsBeside(DataFormat.builtIn());
   }
 
   /** If the copy fails, the earlier release starts again. */
@@ -147,7 +164,7 @@ public record InstallationUpgrade(
     return record;
   }
 
-  private void start(InstallPlan plan) {
+  private void start(InstallPlan plan, String rollback) {
     out.accept("Starting release %s.".formatted(release.name()));
     Installer installer = new Installer(installation, steps, out);
     try {
@@ -163,7 +180,7 @@ public record InstallationUpgrade(
     } catch (Failure e) {
       throw new Failure(
           e.text(),
-          "Fix the cause and continue: sudo capi upgrade apply\nOr roll back: sudo capi upgrade rollback");
+          "Fix the cause and continue: sudo capi upgrade apply\nOr roll back: " + rollback);
     }
   }
 

@@ -31,9 +31,6 @@ public record LocalUpgrade(
   private static final String START = "3. Start the new services, which migrate their tables";
   private static final String RESTORED =
       "The pre-upgrade data is restored. Start the earlier version: ./capi up";
-  private static final String CLOUD_FLAG =
-      "If you use real clouds, add --cloud real to ./capi up, because versions before 0.7 do"
-          + " not remember this choice.";
   private static final String NO_COPY =
       "2. Skip the data copy, because Kafka or PostgreSQL is external."
           + " A rollback will not restore the earlier data";
@@ -110,7 +107,6 @@ public record LocalUpgrade(
     out.accept(
         "The local management plane is stopped. The newer data is in " + Backup.REPLACED + "/.");
     out.accept(RESTORED);
-    out.accept(CLOUD_FLAG);
   }
 
   private void rollBackKeepingData(StoredData before, boolean force) throws IOException {
@@ -125,7 +121,6 @@ public record LocalUpgrade(
     stopped(backup()::discard);
     out.accept(
         "The local management plane is stopped, and its data is kept. Start the earlier version: ./capi up");
-    out.accept(CLOUD_FLAG);
   }
 
   private void refuseToForget(StoredData before) {
@@ -158,6 +153,9 @@ public record LocalUpgrade(
             })
         .run();
     data.describeUpgrade(version, format, out);
+    if (!copiesData() && !data.wasWrittenByPeerOf(format)) {
+      out.accept(StoredData.BACKUP_WARNING);
+    }
   }
 
   /** One server's copy is of no use, since the other would keep newer revisions. */

@@ -24,6 +24,10 @@ import java.util.function.Consumer;
  */
 record StoredData(
     Map<String, List<String>> migrations, Map<String, String> managed, int featureLevel) {
+  static final String BACKUP_WARNING =
+      "warning: The earlier release cannot read the upgraded data, so a rollback needs your own"
+          + " backups of PostgreSQL and Kafka. Take them while the services are stopped.";
+
   private static final String ROW = "%-17s %-7s %s";
 
   static StoredData read(Installation installation) {
@@ -125,6 +129,11 @@ record StoredData(
   boolean wasWrittenByPeerOf(DataFormat newer) {
     return featureLevel > 0
         && migrations.values().stream().anyMatch(applied -> applied.size() >= newer.oldestBuild());
+  }
+
+  /** Whether a release of that format knows every migration of these tables. */
+  boolean isKnownTo(DataFormat format) {
+    return migrations.values().stream().allMatch(format.migrations()::containsAll);
   }
 
   /** Rejects a return to data that lacks Clusters or Machines, or has deleted ones. */

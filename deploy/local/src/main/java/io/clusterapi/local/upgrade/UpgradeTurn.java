@@ -5,6 +5,7 @@ import io.clusterapi.clusterctl.install.Text;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.ServiceNetwork;
 import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.install.Release;
 import io.clusterapi.local.server.ExternalDatabase;
 import io.clusterapi.local.server.Member;
 import io.clusterapi.local.server.MemberProbe;
@@ -14,6 +15,8 @@ import java.util.Optional;
 
 /** Lets one server at a time change its release. A single server always has the turn. */
 final class UpgradeTurn implements AutoCloseable {
+  static final String STOP = "sudo systemctl stop capi.target";
+
   private final Options options;
   private final Optional<ExternalDatabase> database;
 
@@ -60,7 +63,8 @@ final class UpgradeTurn implements AutoCloseable {
   }
 
   /** For a release that cannot run beside the others. */
-  void requireOthersStoppedOrOn(String version) {
+  void requireOthersStoppedOrOn(Release release) {
+    String version = release.version();
     List<String> running =
         others().stream()
             .filter(
@@ -73,7 +77,7 @@ final class UpgradeTurn implements AutoCloseable {
       throw new Failure(
           "Version %s cannot run at the same time as the release that is still running on %s."
               .formatted(version, Text.some(running)),
-          "First run on each server that has the other release: sudo systemctl stop capi.target");
+          "First run on each server that has the other release: " + STOP);
     }
   }
 

@@ -102,16 +102,11 @@ public record ConditionCause(Code code, String subject, String message) {
         .filter(cause -> cause.code == code);
   }
 
-  /**
-   * Release 0.7 keeps the unknown fields of a v1beta1 condition when it rewrites the message. A
-   * cause therefore counts only while the message has its line.
-   */
   private static Optional<ConditionCause> findDeclared(JsonNode condition) {
     JsonNode cause = condition.path(FIELD);
     String line = cause.path("message").asText();
     return Arrays.stream(Code.values())
         .filter(code -> code.name().equals(cause.path("code").asText()))
-        .filter(code -> condition.path("message").asText().contains(line))
         .findFirst()
         .map(code -> new ConditionCause(code, cause.path("subject").asText(), line));
   }

@@ -70,14 +70,6 @@ class ConditionCauseTest {
     assertThat(ConditionCause.findAll(stored, Code.GeneratingCertificates)).isEmpty();
   }
 
-  @Test
-  void aCauseThatOutlivedItsMessageDoesNotCount() {
-    ObjectNode stored =
-        store(new ConditionCause(Code.FieldRejected, "spec.x", "Old").addTo(condition("New")));
-
-    assertThat(ConditionCause.findAll(stored, Code.FieldRejected)).isEmpty();
-  }
-
   /** Release 0.7 has the same type for conditions, and carries only fields that it cannot read. */
   @Test
   void aPlannerThatRewritesAConditionDropsItsCause() {
