@@ -11,6 +11,7 @@ import io.clusterapi.local.install.InstallPlanner;
 import io.clusterapi.local.install.InstallStep;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.install.Installer;
+import io.clusterapi.local.install.JavaCheck;
 import io.clusterapi.local.install.Release;
 import io.clusterapi.local.install.ServerChecks;
 import io.clusterapi.local.install.SettingChecks;
@@ -115,6 +116,7 @@ final class InstallCommand implements Callable<Integer> {
   static List<InstallStep> steps() {
     List<InstallStep> steps = new ArrayList<>();
     steps.add(new ServerChecks());
+    steps.add(new JavaCheck());
     steps.add(new SettingChecks());
 
     steps.add(new StorageChecks());

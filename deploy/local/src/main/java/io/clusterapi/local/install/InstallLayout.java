@@ -89,4 +89,9 @@ public record InstallLayout(Path root) {
   public Path units() {
     return root.resolve("etc/systemd/system");
   }
+
+  /** For units that a reboot removes. It exists only if systemd runs. */
+  Path temporaryUnits() {
+    return root.resolve("run/systemd/system");
+  }
 }

@@ -189,15 +189,18 @@ public record Installation(InstallLayout layout, Host host) {
     return result.output();
   }
 
-  /** Empty for the system's Java, whose directory may change with an update. */
-  Optional<Path> javaHome() {
+  /**
+   * The units' JAVA_HOME, which has the Java of this program. It is {@code /usr} for the system's
+   * Java, whose own directory may change with an update.
+   */
+  Path javaHome() {
     Path home = Path.of(System.getProperty("java.home"));
-    return SystemFiles.resolve(layout.root().resolve("usr/bin/java")).startsWith(home)
-        ? Optional.empty()
-        : Optional.of(
-            Optional.ofNullable(host.environment().get("JAVA_HOME"))
-                .map(Path::of)
-                .filter(Path::isAbsolute)
-                .orElse(home));
+    Path system = layout.root().resolve("usr");
+    return SystemFiles.resolve(system.resolve("bin/java")).startsWith(home)
+        ? system
+        : Optional.ofNullable(host.environment().get("JAVA_HOME"))
+            .map(Path::of)
+            .filter(Path::isAbsolute)
+            .orElse(home);
   }
 }

@@ -18,7 +18,7 @@ public final class ServerChecks implements InstallStep {
   public void check(InstallPlan plan, Preflight preflight) {
     Host host = plan.installation().host();
     InstallLayout layout = plan.layout();
-    if (!Files.isDirectory(layout.root().resolve("run/systemd/system"))) {
+    if (!Files.isDirectory(layout.temporaryUnits())) {
       preflight.problem(
           "systemd does not run on this server. Use a Linux server with systemd, or run: capi up");
     }
@@ -36,7 +36,6 @@ public final class ServerChecks implements InstallStep {
       preflight.warning(
           "The existing user capi has a login shell. Whoever logs in as capi can read all keys.");
     }
-    plan.installation().javaHome().ifPresent(home -> preflight.requireReadable("JAVA_HOME", home));
     checkDirectories(plan, preflight);
     for (Component component : plan.options().components()) {
       preflight.requirePort(

@@ -2,8 +2,11 @@ package io.clusterapi.local.install;
 
 import io.clusterapi.local.Component;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The installation's units in systemd. */
@@ -80,6 +83,41 @@ public record Systemd(InstallLayout layout, Host host) {
 
   public void stop(Component component) {
     systemctl("stop", List.of(unit(component)));
+  }
+
+  /** Runs a temporary service to its end. If that fails, it returns the first lines of its log. */
+  Optional<String> runOnce(String name, String text) {
+    String unit = name + ".service";
+    SystemFiles files = new SystemFiles(host);
+    files.write(layout.temporaryUnits().resolve(unit), text, "rw-r--r--");
+    try {
+      Host.Result result = host.run("systemctl", "start", unit);
+      if (result.succeeded()) {
+        return Optional.empty();
+      }
+      host.run("journalctl", "--sync");
+      String log = host.run("journalctl", "--quiet", "--output=cat", "--unit=" + unit).output();
+      return Optional.of(
+          (log + result.output())
+              .replace(unit + ": ", "")
+              .lines()
+              .filter(line -> !line.startsWith("Starting "))
+              .limit(2)
+              .collect(Collectors.joining("; ", "\"", "\".")));
+    } finally {
+      files.delete(layout.temporaryUnits().resolve(unit));
+    }
+  }
+
+  /** The files by which the operator has changed the unit. */
+  List<Path> dropIns(Component component) {
+    String paths =
+        host.run("systemctl", "show", "--property=DropInPaths", "--value", unit(component))
+            .output();
+    return Stream.of(paths.split("\\s+"))
+        .filter(path -> path.startsWith("/"))
+        .map(Path::of)
+        .toList();
   }
 
   /** How often systemd has restarted the process since the last start by a command. */

@@ -1,5 +1,6 @@
 package io.clusterapi.local.install;
 
+import io.clusterapi.embedded.JavaCommand;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.ProcessDescriptions;
@@ -10,15 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Renders the systemd units. They hold no setting and no secret, since every user can read them.
- *
- * @param javaHome empty for the system's Java
  */
-record UnitFiles(InstallLayout layout, Options options, Optional<Path> javaHome) {
+record UnitFiles(InstallLayout layout, Options options, Path javaHome) {
   private static final String HEADER =
       "# Written by capi install, which overwrites changes. Use: systemctl edit UNIT\n";
 
@@ -71,6 +69,25 @@ record UnitFiles(InstallLayout layout, Options options, Optional<Path> javaHome)
     return units;
   }
 
+  /** A unit that starts a Java in the services' sandbox. One before 25 rejects the option. */
+  static String renderJavaCheck(String user, Path javaHome) {
+    return """
+        [Unit]
+        Description=Check of Java
+        CollectMode=inactive-or-failed
+
+        [Service]
+        Type=oneshot
+        TimeoutStartSec=120
+        User=%s
+        CapabilityBoundingSet=
+        ExecStart=%s %s -version
+        """
+            .formatted(
+                user, quote(javaHome.resolve("bin/java").toString()), JavaCommand.COMPACT_HEADERS)
+        + SANDBOX;
+  }
+
   private String service(Component component) {
     List<String> lines = new ArrayList<>();
     lines.add("[Unit]");
@@ -89,7 +106,7 @@ record UnitFiles(InstallLayout layout, Options options, Optional<Path> javaHome)
     lines.add("User=" + InstallLayout.USER);
     lines.add("Group=" + InstallLayout.USER);
     lines.add("WorkingDirectory=" + layout.state().root());
-    javaHome.ifPresent(home -> lines.add("Environment=" + quote("JAVA_HOME=" + home)));
+    lines.add("Environment=" + quote("JAVA_HOME=" + javaHome));
     if (component.role() == Component.Role.SERVICE) {
       lines.add("EnvironmentFile=" + layout.appliedEnvironment());
     }
