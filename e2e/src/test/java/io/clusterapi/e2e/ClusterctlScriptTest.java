@@ -36,6 +36,7 @@ class ClusterctlScriptTest {
   void theFirstCommandThatSpeaksWithTheApiLeavesAnArchiveThatLaterOnesUse() throws Exception {
     Path built = Settings.root().resolve("clusterctl");
     Files.copy(built.resolve("clusterctl"), folder.resolve("clusterctl"));
+    Files.copy(built.resolve("find-java.sh"), folder.resolve("find-java.sh"));
     Path target = Files.createDirectory(folder.resolve("target"));
     try (var files = Files.list(built.resolve("target"))) {
       for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {

@@ -70,14 +70,13 @@ final class ProcessUse {
 
   /**
    * The collector of services leaves gaps of up to 5 % of the heap uncompacted and fills them with
-   * int arrays, which the histogram counts like others: some 5 MB that come and go from one
-   * collection to the next, 150 KB for each of 30 clusters. Services hold few int arrays
-   * themselves. Java 21 and newer have their own classes for these gaps.
+   * filler objects, which the histogram counts like others: some 5 MB that come and go from one
+   * collection to the next, 150 KB for each of 30 clusters.
    */
   private static final Pattern FILLER =
-      Pattern.compile("\\[I|(\\[L)?jdk\\.internal\\.vm\\.Filler\\w+;?");
+      Pattern.compile("(\\[L)?jdk\\.internal\\.vm\\.Filler\\w+;?");
 
-  // "   1:         90532        4345536  java.util.HashMap$Node (java.base@17.0.15)"
+  // "   1:         90532        4345536  java.util.HashMap$Node (java.base@25.0.3)"
   static Map<String, Double> classes(List<String> histogram) {
     Map<String, Double> bytes = new HashMap<>();
     for (String line : histogram) {

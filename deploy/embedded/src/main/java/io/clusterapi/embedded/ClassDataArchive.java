@@ -21,11 +21,9 @@ public record ClassDataArchive(Path file) {
 
   /** The archive of the given name in a folder, for the JVM that runs this code. */
   public static ClassDataArchive in(Path folder, String name) {
-    String headers = String.join("", JavaCommand.compactHeaders(Runtime.version().feature()));
     String jvm =
         Integer.toHexString(
-            (System.getProperty("java.vm.version") + System.getProperty("java.home") + headers)
-                .hashCode());
+            (System.getProperty("java.vm.version") + System.getProperty("java.home")).hashCode());
     return new ClassDataArchive(folder.resolve(name + "-" + jvm + ".jsa"));
   }
 

@@ -153,7 +153,7 @@ public final class EmbeddedKafka extends EmbeddedServer {
     command.addAll(JavaCommand.RETURN_MEMORY);
     command.addAll(JavaCommand.FEW_PAGE_FAULTS);
     command.addAll(JavaCommand.FEW_WAKES);
-    command.addAll(JavaCommand.compactHeaders(Runtime.version().feature()));
+    command.add(JavaCommand.COMPACT_HEADERS);
     command.addAll(
         List.of(
             "-XX:+UseSerialGC",

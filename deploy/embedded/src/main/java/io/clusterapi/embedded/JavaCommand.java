@@ -13,17 +13,12 @@ public final class JavaCommand {
   public static final List<String> LOCALE =
       List.of("-Duser.language=en", "-Duser.country=US", "-Dfile.encoding=UTF-8");
 
-  /**
-   * Makes a JVM return memory that it does not use. Early updates of Java 17 and 21 cannot trim the
-   * native heap, and ignore that option.
-   */
+  /** Makes a JVM return memory that it does not use. */
   public static final List<String> RETURN_MEMORY =
       List.of(
           "-XX:MinHeapFreeRatio=30",
           "-XX:MaxHeapFreeRatio=50",
           "-XX:-ShrinkHeapInSteps",
-          "-XX:+IgnoreUnrecognizedVMOptions",
-          "-XX:+UnlockExperimentalVMOptions",
           "-XX:TrimNativeHeapInterval=20000");
 
   /**
@@ -39,13 +34,12 @@ public final class JavaCommand {
           "-XX:+UseTransparentHugePages",
           "-Xlog:pagesize=off");
 
-  /** An idle JVM would wake five times a second to look for unused monitors and outdated code. */
+  /** An idle JVM would wake four times a second to look for unused monitors. */
   public static final List<String> FEW_WAKES =
-      List.of(
-          "-XX:+IgnoreUnrecognizedVMOptions",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:AsyncDeflationInterval=10000",
-          "-XX:GuaranteedSafepointInterval=10000");
+      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:AsyncDeflationInterval=10000");
+
+  /** Shrinks each object by four bytes. */
+  public static final String COMPACT_HEADERS = "-XX:+UseCompactObjectHeaders";
 
   private static final int FIRST_HEAP_MEGABYTES = 48;
 
@@ -58,11 +52,6 @@ public final class JavaCommand {
   public static List<String> heap(int megabytes) {
     return List.of(
         "-Xms" + Math.min(FIRST_HEAP_MEGABYTES, megabytes) + "m", "-Xmx" + megabytes + "m");
-  }
-
-  /** Shrinks each object by four bytes. Before Java 25 the option is unknown or experimental. */
-  public static List<String> compactHeaders(int javaVersion) {
-    return javaVersion >= 25 ? List.of("-XX:+UseCompactObjectHeaders") : List.of();
   }
 
   /** The program {@code java}. */

@@ -7,15 +7,10 @@ import java.util.List;
 
 /** The JVM options of services, on this machine and in images. */
 public final class JvmOptions {
-  /** The options for the Java that runs this program. */
-  public static final List<String> SERVICE = service(Runtime.version().feature());
+  /** The same everywhere, since a class-data archive fits only one collector and header size. */
+  public static final List<String> SERVICE = service(CompilerTier.C1);
 
   private JvmOptions() {}
-
-  /** The same everywhere, since a class-data archive fits only one collector and header size. */
-  public static List<String> service(int javaVersion) {
-    return service(javaVersion, CompilerTier.C1);
-  }
 
   /**
    * Makes the JVM copy its own messages to a file. By it, the next process recognizes a record that
@@ -27,10 +22,10 @@ public final class JvmOptions {
     return List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:+LogVMOutput", "-XX:LogFile=" + file);
   }
 
-  static List<String> service(int javaVersion, CompilerTier compiler) {
+  static List<String> service(CompilerTier compiler) {
     List<String> options = new ArrayList<>(JavaCommand.LOCALE);
     options.add("-XX:+UseSerialGC");
-    options.addAll(JavaCommand.compactHeaders(javaVersion));
+    options.add(JavaCommand.COMPACT_HEADERS);
     options.addAll(JavaCommand.RETURN_MEMORY);
     options.addAll(JavaCommand.FEW_PAGE_FAULTS);
     options.addAll(JavaCommand.FEW_WAKES);
@@ -39,7 +34,7 @@ public final class JvmOptions {
     options.add("-XX:+ExitOnOutOfMemoryError");
     // After a failover the name of the database leads elsewhere. The default is 30 s.
     options.add("-Dsun.net.inetaddr.ttl=5");
-    // Netty and the native cryptography load libraries, at which Java 24 and newer would warn.
+    // Netty and the native cryptography load libraries, at which Java would warn.
     options.add("--enable-native-access=ALL-UNNAMED");
     options.add(compiler.option());
     // A service's classes take 100 to 120 MB. With the default of 21 MB, growing to that size would
@@ -48,10 +43,6 @@ public final class JvmOptions {
     // The JVM's counters file is not used, and updating it every 50 ms takes a tenth of an idle
     // stack's CPU time.
     options.add("-XX:-UsePerfData");
-    // Java 17 generates a class for each method that is called 15 times by reflection. The creation
-    // of one cluster would generate 250 of them, each in a millisecond, to save half a microsecond
-    // per call.
-    options.add("-Dsun.reflect.inflationThreshold=2000");
     return List.copyOf(options);
   }
 }

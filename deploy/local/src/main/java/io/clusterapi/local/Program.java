@@ -147,7 +147,7 @@ record Program(Component component, Path jar, Path cache) {
   List<String> command(Options options, List<String> properties) {
     List<String> command = new ArrayList<>();
     command.add(JavaCommand.program());
-    command.addAll(JvmOptions.service(Runtime.version().feature(), options.launcher().compiler()));
+    command.addAll(JvmOptions.service(options.launcher().compiler()));
     command.addAll(JavaCommand.heap(options.heapMegabytes()));
     command.addAll(options.training() ? training(options.draft()) : archive().use());
     command.addAll(properties);

@@ -83,7 +83,6 @@ public final class Agent {
     int port = Ports.free();
     VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
     try {
-      VersionedClasses.loadIn(machine);
       // On the boot class path, so that rules reach the JDK's classes too.
       machine.loadAgent(
           jar().toString(),

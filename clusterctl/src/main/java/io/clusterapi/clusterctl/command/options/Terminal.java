@@ -147,14 +147,6 @@ public record Terminal(
 
   private static boolean outputIsTerminal() {
     java.io.Console console = System.console();
-    if (console == null) {
-      return false;
-    }
-    try {
-      // From Java 22 on there is always a console, which tells whether it is a terminal.
-      return (boolean) java.io.Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException e) {
-      return true;
-    }
+    return console != null && console.isTerminal();
   }
 }

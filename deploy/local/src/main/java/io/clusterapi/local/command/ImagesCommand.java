@@ -21,7 +21,7 @@ final class ImagesCommand implements Callable<Integer> {
       paramLabel = "IMAGE",
       defaultValue = "eclipse-temurin:25-jre",
       description =
-          "Base image with Java 17 or newer (default: ${DEFAULT-VALUE}). You can also pass files from docker save, one per architecture, or this-machine to use the local Java and system libraries.",
+          "Base image with Java 25 or newer (default: ${DEFAULT-VALUE}). You can also pass files from docker save, one per architecture, or this-machine to use the local Java and system libraries.",
       arity = "1..*")
   private List<String> bases;
 

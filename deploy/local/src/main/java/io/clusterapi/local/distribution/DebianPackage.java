@@ -22,7 +22,8 @@ import org.vafer.jdeb.shaded.commons.compress.archivers.tar.TarConstants;
 
 /**
  * Writes a package as a {@code .deb}. It has no maintainer scripts, so installing, upgrading or
- * purging it touches neither a running installation nor its data.
+ * purging it touches neither a running installation nor its data. It only recommends Java, because
+ * Debian 12 has no Java 25, and dpkg cannot see an unpacked one.
  */
 public record DebianPackage(String version, Platform platform) {
   private static final String HOME = "./usr/lib/capi/";
@@ -34,7 +35,7 @@ public record DebianPackage(String version, Platform platform) {
       Section: admin
       Priority: optional
       Maintainer: The Cluster API on Kafka authors
-      Depends: default-jre-headless (>= 2:1.17) | openjdk-17-jre-headless | java17-runtime-headless
+      Recommends: java25-runtime-headless
       Description: Cluster API without a management cluster
        Creates and operates Kubernetes clusters from Cluster API manifests.
        This package starts nothing: "capi install" sets up the service.

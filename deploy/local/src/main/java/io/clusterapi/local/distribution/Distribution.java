@@ -125,6 +125,7 @@ public record Distribution(Path project, String version) {
   private void addClusterctl(PackageContent content, Set<Path> jars) throws IOException {
     content.link("bin/clusterctl", "../clusterctl/clusterctl");
     content.add(project.resolve("clusterctl/clusterctl"), "clusterctl/clusterctl");
+    content.add(project.resolve("clusterctl/find-java.sh"), "clusterctl/find-java.sh");
     addWithLibraries(
         content,
         project.resolve("clusterctl/target/capi-clusterctl-" + version + ".jar"),

@@ -31,11 +31,11 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  * @param file as {@code docker save} writes it
  * @param architecture such as {@code amd64}
  * @param java folder of the Java runtime inside
- * @param javaVersion such as 25; the oldest supported version if the runtime does not tell
  */
-record BaseImage(Path file, String architecture, String java, int javaVersion) {
-  private static final int OLDEST_JAVA = 17;
-  private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,3})");
+record BaseImage(Path file, String architecture, String java) {
+  private static final int JAVA = 25;
+  private static final String ADVICE = "Set --base to an image with Java " + JAVA + " or newer.";
+  private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"(?:1\\.)?(\\d{1,3})");
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern LAUNCHER = Pattern.compile("(?:\\./|/)?(.*)/bin/java");
 
@@ -46,11 +46,8 @@ record BaseImage(Path file, String architecture, String java, int javaVersion) {
       for (String layer : layers(file)) {
         Optional<String> java = findJava(file, layer);
         if (java.isPresent()) {
-          return new BaseImage(
-              file,
-              config.path("architecture").asText(),
-              java.get(),
-              readJavaVersion(file, layer, java.get()));
+          requireJavaVersion(file, layer, java.get());
+          return new BaseImage(file, config.path("architecture").asText(), java.get());
         }
       }
     } catch (IOException e) {
@@ -60,7 +57,7 @@ record BaseImage(Path file, String architecture, String java, int javaVersion) {
     }
     throw new Failure(
         "The base image %s has no Java runtime: there is no bin/java in it.".formatted(file),
-        "Set --base to an image with Java 17 or newer.");
+        ADVICE);
   }
 
   /** Saves an image of a registry to a file of the folder. */
@@ -79,8 +76,7 @@ record BaseImage(Path file, String architecture, String java, int javaVersion) {
       return read(file);
     } catch (InvalidImageReferenceException e) {
       throw new Failure(
-          "\"%s\" is neither a file nor the name of an image.".formatted(name),
-          "Set --base to an image with Java 17 or newer.");
+          "\"%s\" is neither a file nor the name of an image.".formatted(name), ADVICE);
     }
   }
 
@@ -137,7 +133,8 @@ record BaseImage(Path file, String architecture, String java, int javaVersion) {
     }
   }
 
-  private static int readJavaVersion(Path file, String layer, String java) throws IOException {
+  /** Rejects a runtime whose release file names an older version. */
+  private static void requireJavaVersion(Path file, String layer, String java) throws IOException {
     try (TarArchiveInputStream files = new TarArchiveInputStream(plain(content(file, layer)))) {
       TarArchiveEntry entry = files.getNextEntry();
       while (entry != null && !entry.getName().endsWith(java + "/release")) {
@@ -146,7 +143,10 @@ record BaseImage(Path file, String architecture, String java, int javaVersion) {
       Matcher version =
           VERSION.matcher(
               entry == null ? "" : new String(files.readAllBytes(), StandardCharsets.UTF_8));
-      return version.find() ? Integer.parseInt(version.group(1)) : OLDEST_JAVA;
+      if (version.find() && Integer.parseInt(version.group(1)) < JAVA) {
+        throw new Failure(
+            "The base image %s has Java %s.".formatted(file, version.group(1)), ADVICE);
+      }
     }
   }
 

@@ -17,31 +17,16 @@ import java.util.stream.Stream;
  * @param programs an unpacked package
  */
 record ClassData(Path java, Path programs) {
-  /** The first Java whose archives may be read where the programs are in another folder. */
-  private static final int MOVABLE = 19;
-
   /** Why this runtime cannot write archives for its image; empty when it can. */
   Optional<String> obstacle() throws IOException, InterruptedException {
     Path said = Files.createTempFile("java", ".version");
+    Optional<String> foreign = Optional.of("the base image's Java does not run on this machine");
     try {
-      int code =
-          run(
-              said,
-              List.of(
-                  java.resolve("bin/java").toString(), "-XshowSettings:properties", "-version"));
-      String text = Files.readString(said);
-      String version = text.replaceFirst("(?s).*java\\.specification\\.version = (\\d+).*", "$1");
-      if (code != 0 || !version.matches("\\d+")) {
-        return Optional.of("the base image's Java does not run on this machine");
-      }
-      return Integer.parseInt(version) < MOVABLE
-          ? Optional.of(
-              ("Java %s cannot use a class-data archive after the programs are moved to another path,"
-                      + " but newer Java versions can")
-                  .formatted(version))
-          : Optional.empty();
+      return run(said, List.of(java.resolve("bin/java").toString(), "-version")) == 0
+          ? Optional.empty()
+          : foreign;
     } catch (IOException e) {
-      return Optional.of("the base image's Java does not run on this machine");
+      return foreign;
     } finally {
       Files.delete(said);
     }

@@ -78,7 +78,7 @@ record Images(Path programs, String version, BaseImage base, Registry registry) 
 
   /** The image of a service. */
   void service(String name, Optional<Path> archive, Target target) throws IOException {
-    List<String> command = new ArrayList<>(JvmOptions.service(base.javaVersion()));
+    List<String> command = new ArrayList<>(JvmOptions.SERVICE);
     // A Pod keeps this directory when its container restarts.
     command.addAll(JvmOptions.crashLog("/tmp/" + name + ".jvm"));
     // The rest is for classes, buffers and threads.

@@ -75,7 +75,7 @@ final class MachineBase {
                         FilePermissions.fromOctalString("777"))
                     .build()),
         Containerizer.to(TarImage.at(file).named(ImageReference.of(null, "base", null))));
-    return new BaseImage(file, MachineFiles.architecture(), JAVA, Runtime.version().feature());
+    return new BaseImage(file, MachineFiles.architecture(), JAVA);
   }
 
   /** An image without files, for this machine's processor. */

@@ -46,6 +46,9 @@ class HelpTest {
     Files.createDirectories(clone.resolve(STORED).getParent());
     Files.copy(ROOT.resolve(STORED), clone.resolve(STORED));
     Files.copy(ROOT.resolve("capi"), clone.resolve("capi"));
+    Files.copy(
+        ROOT.resolve("clusterctl/find-java.sh"),
+        Files.createDirectory(clone.resolve("clusterctl")).resolve("find-java.sh"));
   }
 
   @Test
@@ -96,7 +99,7 @@ class HelpTest {
     Files.createDirectories(launcher.getParent());
     Files.createFile(launcher);
     Path java = Files.createDirectories(clone.resolve("jdk/bin")).resolve("java");
-    Files.writeString(java, "#!/bin/sh\necho 'version \"17\"' \"$@\"\n");
+    Files.writeString(java, "#!/bin/sh\necho 'version \"25\"' \"$@\"\n");
     assertThat(java.toFile().setExecutable(true)).isTrue();
 
     assertThat(run(arguments).output()).endsWith("capi-local.jar " + passedOn + "\n");

@@ -22,11 +22,13 @@ class StartScriptTest {
 
   @BeforeEach
   void copyScript() throws Exception {
-    Files.copy(Path.of(System.getProperty("capi.root"), "capi"), project.resolve("capi"));
     Files.writeString(project.resolve("pom.xml"), "<project/>");
     for (String folder :
         List.of("schemas", "libs", "services", "simulator", "clusterctl", "deploy")) {
       Files.createDirectories(project.resolve(folder));
+    }
+    for (String file : List.of("capi", "clusterctl/clusterctl", "clusterctl/find-java.sh")) {
+      Files.copy(Path.of(System.getProperty("capi.root"), file), project.resolve(file));
     }
   }
 
@@ -36,18 +38,18 @@ class StartScriptTest {
     assertThat(outcome.exitCode()).isEqualTo(1);
     assertThat(outcome.output())
         .isEqualTo(
-            "error: JAVA_HOME is /no/such/jdk, but there is no bin/java in it. Set it to a JDK 17 or newer.\n");
+            "error: JAVA_HOME is /no/such/jdk, but there is no bin/java in it. Set it to a JDK 25 or newer.\n");
   }
 
   @Test
   void anOldJavaIsExplained() throws Exception {
-    Path old = project.resolve("jdk11/bin/java");
+    Path old = project.resolve("jdk17/bin/java");
     Files.createDirectories(old.getParent());
-    Files.writeString(old, "#!/bin/sh\necho 'openjdk version \"11.0.2\" 2019-01-15' >&2\n");
+    Files.writeString(old, "#!/bin/sh\necho 'openjdk version \"17.0.2\" 2022-01-18' >&2\n");
     assertThat(old.toFile().setExecutable(true)).isTrue();
-    Outcome outcome = run(Map.of("JAVA_HOME", project.resolve("jdk11").toString()), "status");
+    Outcome outcome = run(Map.of("JAVA_HOME", project.resolve("jdk17").toString()), "status");
     assertThat(outcome.exitCode()).isEqualTo(1);
-    assertThat(outcome.output()).contains("is Java 11; a JDK 17 or newer is needed");
+    assertThat(outcome.output()).contains("which is Java 17. Install a JDK 25 or newer");
   }
 
   @Test
@@ -66,7 +68,19 @@ class StartScriptTest {
             "up");
     assertThat(outcome.exitCode()).isEqualTo(1);
     assertThat(outcome.output())
-        .contains("There is no mvn on the PATH. Install Maven 3.8.7 or newer");
+        .contains("There is no mvn on the PATH. Install Maven 3.10 or newer");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3.9.11, is Maven 3.9.11. Install Maven 3.10",
+    "3.10.0, Building.",
+    "4.0.0, Building."
+  })
+  void anOldMavenIsExplainedBeforeTheBuild(String version, String expected) throws Exception {
+    Map<String, String> environment = withServices();
+    writeProgram(project.resolve("bin/mvn"), "echo 'Apache Maven %s'; exit 1".formatted(version));
+    assertThat(run(environment, "up").output()).contains(expected);
   }
 
   @Test
@@ -113,23 +127,31 @@ class StartScriptTest {
         .contains("-pl services/provider-azure -am");
   }
 
-  @Test
-  void java25RunsTheProgramsUnlessJavaHomeNamesAnother() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"capi, JDK", "clusterctl/clusterctl, Java runtime"})
+  void anInstalledJava25ReplacesAnOlderOneUnlessJavaHomeNamesThat(String script, String kind)
+      throws Exception {
     write("deploy/local/target/capi-local.jar", "");
-    for (String version : List.of("17", "25")) {
+    write("clusterctl/capi-clusterctl-1.0.0.jar", "");
+    for (String version : List.of("17", "25", "26")) {
       write(".jdks/" + version + "/release", "JAVA_VERSION=\"" + version + ".0.1\"\n");
       writeProgram(
-          write(".jdks/" + version + "/bin/java", ""), "echo 'version \"" + version + "\"'");
+          write(".jdks/" + version + "/bin/java", ""), "echo " + version + " >> \"$HOME/starts\"");
     }
     String home = project.toString();
-    String path = home + "/.jdks/17/bin:" + onlyTools();
+    String old = home + "/.jdks/17/bin:" + onlyTools();
+    String newer = home + "/.jdks/26/bin:" + onlyTools();
 
-    assertThat(run(Map.of("HOME", home, "PATH", path, "JAVA_HOME", ""), "down").output())
-        .isEqualTo("version \"25\"\n");
-    assertThat(
-            run(Map.of("HOME", home, "PATH", path, "JAVA_HOME", home + "/.jdks/17"), "down")
-                .output())
-        .isEqualTo("version \"17\"\n");
+    for (String path : List.of(old, onlyTools().toString(), newer)) {
+      runScript(script, Map.of("HOME", home, "PATH", path, "JAVA_HOME", ""), "down");
+    }
+    Outcome refused =
+        runScript(
+            script, Map.of("HOME", home, "PATH", old, "JAVA_HOME", home + "/.jdks/17"), "down");
+
+    assertThat(project.resolve("starts")).as("one JVM for each command").hasContent("25\n25\n26");
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.output()).contains("which is Java 17. Install a " + kind + " 25 or newer");
   }
 
   /** Adds four services, and returns an environment whose Maven fails with its arguments. */
@@ -168,9 +190,14 @@ class StartScriptTest {
   }
 
   private Outcome run(Map<String, String> environment, String... arguments) throws Exception {
+    return runScript("capi", environment, arguments);
+  }
+
+  private Outcome runScript(String script, Map<String, String> environment, String... arguments)
+      throws Exception {
     List<String> command = new ArrayList<>();
     command.add("/bin/bash");
-    command.add(project.resolve("capi").toString());
+    command.add(project.resolve(script).toString());
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(environment);

@@ -54,6 +54,7 @@ class DistributionTest {
         new String[] {
           "capi",
           "clusterctl/clusterctl",
+          "clusterctl/find-java.sh",
           "README.md",
           "SECURITY.md",
           "LICENSE",
@@ -100,6 +101,7 @@ class DistributionTest {
             "capi-1.2.3/programs/simulator/capi-simulator.jar",
             "capi-1.2.3/programs/launcher/capi-local.jar",
             "capi-1.2.3/clusterctl/clusterctl",
+            "capi-1.2.3/clusterctl/find-java.sh",
             "capi-1.2.3/deploy/node-image/build",
             "capi-1.2.3/deploy/kubernetes/base/kustomization.yaml")
         .doesNotContain("capi-1.2.3/deploy/kubernetes/pom.xml");

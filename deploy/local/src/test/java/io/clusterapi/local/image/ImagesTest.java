@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.local.JvmOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,26 +87,25 @@ class ImagesTest {
     assertThat(new ClassData(java, programs).obstacle())
         .contains("the base image's Java does not run on this machine");
 
-    file = base("amd64", "#!/bin/sh\necho '    java.specification.version = 25'\n");
+    file = base("amd64", "#!/bin/sh\nexit 0\n");
     java = BaseImage.read(file).unpackJava(folder.resolve("unpacked"));
     assertThat(new ClassData(java, programs).obstacle()).isEmpty();
-
-    file = base("amd64", "#!/bin/sh\necho '    java.specification.version = 17'\n");
-    java = BaseImage.read(file).unpackJava(folder.resolve("unpacked"));
-    assertThat(new ClassData(java, programs).obstacle())
-        .hasValueSatisfying(why -> assertThat(why).contains("Java 17"));
   }
 
   @Test
-  void theJavaOfTheBaseDecidesOnCompactHeaders() throws IOException {
-    Map<String, String> files =
-        Map.of("opt/java/bin/java", "", "opt/java/release", "JAVA_VERSION=\"25.0.3\"\n");
-    BaseImage recent = BaseImage.read(SavedImage.write(folder.resolve("25.tar"), "arm64", files));
-    BaseImage unknown = BaseImage.read(base("amd64", ""));
+  void refusesABaseWithAnOlderJava() throws IOException {
+    assertThat(BaseImage.read(baseWithJava("25.0.3")).java()).isEqualTo("opt/java");
+    Path older = baseWithJava("21.0.7");
+    assertThatThrownBy(() -> BaseImage.read(older))
+        .isInstanceOfSatisfying(
+            Failure.class,
+            failure -> assertThat(failure.text()).contains("has Java 21", "Java 25 or newer"));
+  }
 
-    assertThat(JvmOptions.service(recent.javaVersion())).contains("-XX:+UseCompactObjectHeaders");
-    assertThat(JvmOptions.service(unknown.javaVersion()))
-        .doesNotContain("-XX:+UseCompactObjectHeaders");
+  private Path baseWithJava(String version) throws IOException {
+    Map<String, String> files =
+        Map.of("opt/java/bin/java", "", "opt/java/release", "JAVA_VERSION=\"" + version + "\"\n");
+    return SavedImage.write(folder.resolve(version + ".tar"), "arm64", files);
   }
 
   @Test
