@@ -4,12 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.clusterapi.clusterctl.command.Clusterctl;
+import io.clusterapi.e2e.compatibility.LastRelease;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Settings;
+import io.clusterapi.embedded.JavaCommand;
 import io.clusterapi.local.distribution.DebianPackage;
 import io.clusterapi.local.distribution.Distribution;
 import io.clusterapi.local.distribution.PackageListing;
 import io.clusterapi.local.distribution.Platform;
+import io.clusterapi.local.install.SystemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,6 +160,33 @@ final class DataCenter implements BeforeAllCallback, AfterEachCallback, AfterAll
     Path output = Files.createDirectory(shared().resolve("build-" + UUID.randomUUID()));
     return new DebianPackage(Clusterctl.version(), Platform.LINUX_AMD64)
         .writeUncompressed(listing, output);
+  }
+
+  /** The Debian package of the last release, as that release's own code writes it. */
+  Path debOfLastRelease() throws IOException {
+    Path checkout = LastRelease.build(directory.resolve("last-release"));
+    Path output = Files.createDirectory(shared().resolve("last-release"));
+    Path program =
+        Files.writeString(
+            directory.resolve("Pack.java"),
+            """
+            import io.clusterapi.clusterctl.command.Clusterctl;
+            import io.clusterapi.local.distribution.*;
+
+            void main(String[] paths) throws IOException {
+              var files = new Distribution(Path.of(paths[0]), Clusterctl.version()).list(Platform.LINUX_AMD64);
+              new DebianPackage(Clusterctl.version(), Platform.LINUX_AMD64).writeUncompressed(files, Path.of(paths[1]));
+            }
+            """);
+    Commands.run(
+        new ProcessBuilder(
+            JavaCommand.program(),
+            "--class-path",
+            "%1$s/capi-local.jar:%1$s/lib/*".formatted(checkout.resolve("deploy/local/target")),
+            program.toString(),
+            checkout.toString(),
+            output.toString()));
+    return SystemFiles.list(output).getFirst();
   }
 
   @Override

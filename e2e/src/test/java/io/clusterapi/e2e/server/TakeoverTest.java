@@ -80,7 +80,7 @@ class TakeoverTest {
     assertThat(admin.fail("sudo capi install --from capi-0.6.0 --cloud real"))
         .contains("clusters in simulated clouds");
     admin.run("test -d capi-0.6.0/.local/data; sudo test ! -e /var/lib/capi/data");
-    try (Reader reader = admin.reader().with("--cloud real", "--cloud sim")) {
+    try (Reader reader = admin.reader().with("~/capi-0.9.0", "~/capi-0.6.0 --cloud sim")) {
       List<Step> steps = Page.read("upgrade-installation.md").steps("Take over a state directory");
       // The stored stack is already stopped.
       reader.follow(steps.subList(1, steps.size()));
