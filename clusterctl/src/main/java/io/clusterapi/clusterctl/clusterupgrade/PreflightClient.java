@@ -20,11 +20,6 @@ import java.util.concurrent.TimeUnit;
 public record PreflightClient(ApiClient api, ObjectNode cluster) {
   private static final String KIND = "UpgradeCheck";
 
-  /** A management plane of an earlier release has no pre-flight. */
-  public boolean isServed() {
-    return api.type(OperationObjects.API_VERSION, KIND).isPresent();
-  }
-
   /**
    * @throws Failure when the API refuses, or the check does not run
    */

@@ -92,7 +92,7 @@ public final class HeldClusters {
               }
               listDeletions(clusters, forecast);
             });
-    // cluster-svc is the last, so an interrupted release still shows as held to release 0.7.
+    // cluster-svc is the last, so an interrupted release still shows as held.
     plane.owners().forEach(owner -> plane.backups(owner).resumeAll(clusters));
     clusters.forEach(cluster -> out.accept("Released " + cluster + "."));
   }

@@ -53,10 +53,10 @@ public final class InPlaceRestore {
     try {
       finding = findHold(post(DatabaseState.PATH, request()));
     } catch (ApiFailure failure) {
-      if (failure.code() != 404 && failure.code() != 403) {
+      if (failure.code() != 403) {
         throw failure;
       }
-      // An older gateway, or a role that was written for one.
+      // A role for backups and restores need not allow a restore in place.
       return false;
     }
     finding.ifPresent(
@@ -191,16 +191,7 @@ public final class InPlaceRestore {
   }
 
   private JsonNode ask(ObjectNode request) {
-    try {
-      return post(DatabaseState.PATH, request);
-    } catch (ApiFailure failure) {
-      if (failure.code() == 404) {
-        throw new Failure(
-            "This release of the management plane does not support --in-place.",
-            "To upgrade the management plane, start with clusterctl upgrade plan.");
-      }
-      throw failure;
-    }
+    return post(DatabaseState.PATH, request);
   }
 
   private JsonNode post(String path, ObjectNode request) {

@@ -209,18 +209,6 @@ public final class Plane implements Store {
     services.forEach(
         (owner, service) ->
             patience.until(at(owner) + " to finish its operations", () -> service.hold(move)));
-    // An older service forgets the choice, and a later command would remove the whole namespace.
-    if (move.side() == Move.Side.SOURCE && !move.clusters().isEmpty()) {
-      Refusal.ifAny(
-          services.entrySet().stream()
-              .filter(entry -> entry.getValue().state(move.id()).move().clusters().isEmpty())
-              .map(
-                  entry ->
-                      at(entry.getKey())
-                          + " does not support moving individual clusters.\nUpgrade it with"
-                          + " clusterctl upgrade apply.")
-              .toList());
-    }
   }
 
   /**

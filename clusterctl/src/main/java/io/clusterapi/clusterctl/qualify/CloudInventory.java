@@ -43,8 +43,7 @@ record CloudInventory(List<String> searched, List<String> resources, List<String
         searched,
         passed(findings, Subjects.RESOURCE),
         searched.isEmpty() && gaps.isEmpty()
-            ? List.of(
-                "This management plane cannot search for leftover cloud resources. That needs release 0.7 or later")
+            ? List.of("The management plane did not search for leftover cloud resources")
             : gaps);
   }
 

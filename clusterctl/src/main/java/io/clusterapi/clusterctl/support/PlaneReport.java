@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
@@ -45,10 +44,7 @@ record PlaneReport(JsonNode answer) {
       report.addGaps(gaps);
       return report;
     } catch (Failure failure) {
-      boolean older = failure instanceof ApiFailure refusal && refusal.code() == 404;
-      gaps.add(
-          ALL_OF_IT,
-          older ? "this management plane is older than release 0.5" : failure.getMessage());
+      gaps.add(ALL_OF_IT, failure.getMessage());
       return new PlaneReport(MissingNode.getInstance());
     }
   }

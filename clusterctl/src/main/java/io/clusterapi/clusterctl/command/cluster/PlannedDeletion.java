@@ -10,7 +10,6 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.check.CheckRequest;
 import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.operations.Protection;
-import io.clusterapi.model.schema.GoDuration;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -153,8 +152,7 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
         .putObject("spec")
         .put("clusterName", name)
         .put("clusterUID", uid)
-        // A plane of release 0.4 knows no days.
-        .put("gracePeriod", GoDuration.withDaysAsHours(gracePeriod));
+        .put("gracePeriod", gracePeriod);
     return request;
   }
 

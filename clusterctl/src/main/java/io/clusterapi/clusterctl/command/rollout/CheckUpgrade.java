@@ -91,11 +91,6 @@ public final class CheckUpgrade implements Callable<Integer> {
         ClusterObjects.fetch(api, namespace, name)
             .orElseThrow(() -> Management.noCluster(namespace, name));
     PreflightClient client = new PreflightClient(api, objects.cluster());
-    if (!client.isServed()) {
-      throw new Failure(
-          "This release of the management plane does not support pre-flight checks.",
-          "Upgrade it first.");
-    }
     UpgradeCheckStatus status =
         client.run(
             request.map(wanted -> describe(wanted, api, objects)).orElseGet(UpgradeCheckSpec::new),

@@ -144,12 +144,10 @@ public final class UpgradeCluster implements Runnable {
   /** It only informs: neither a finding nor a missing right stops the command. */
   private void showPreflight(PreflightClient client, UpgradePlan plan) {
     try {
-      if (client.isServed()) {
-        Duration patience =
-            Duration.ofSeconds(Math.min(timeoutSeconds, CheckUpgrade.PATIENCE.toSeconds()));
-        PreflightReport.print(client.run(plan.toCheck(), patience), terminal);
-        terminal.out().println();
-      }
+      Duration patience =
+          Duration.ofSeconds(Math.min(timeoutSeconds, CheckUpgrade.PATIENCE.toSeconds()));
+      PreflightReport.print(client.run(plan.toCheck(), patience), terminal);
+      terminal.out().println();
     } catch (Failure failure) {
       terminal.out().printf("The pre-flight checks did not run: %s%n%n", failure.getMessage());
     }

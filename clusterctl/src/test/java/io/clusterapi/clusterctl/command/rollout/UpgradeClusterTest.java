@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.clusterctl.TestObjects;
 import io.clusterapi.clusterctl.command.CommandTest;
 import io.clusterapi.model.Mapper;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class UpgradeClusterTest extends CommandTest {
@@ -24,6 +26,18 @@ class UpgradeClusterTest extends CommandTest {
 
   private final Map<String, ObjectNode> objects = new HashMap<>();
   private final StringBuilder all = new StringBuilder();
+
+  @BeforeEach
+  void serveChecksWithoutFindings() {
+    server.served.put(OperationObjects.API_VERSION, List.of("UpgradeCheck:upgradechecks:true"));
+    server.deletesAtOnce = true;
+    server.controller =
+        object -> {
+          if (object.path("kind").asText().equals("UpgradeCheck")) {
+            object.putObject("status").putArray("findings");
+          }
+        };
+  }
 
   @Test
   void plansAndRefusalsChangeNothing() {
@@ -308,6 +322,7 @@ class UpgradeClusterTest extends CommandTest {
   private List<String> writes() {
     return server.requests.stream()
         .filter(request -> !request.startsWith("GET") && !request.endsWith("/upgrades"))
+        .filter(request -> !request.contains("/upgradechecks"))
         .toList();
   }
 

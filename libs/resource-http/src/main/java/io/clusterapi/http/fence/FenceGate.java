@@ -16,13 +16,15 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /**
  * Asks cluster-svc before an operation writes. While cluster-svc does not answer, a cluster that
- * was just checked goes on. Others wait for some minutes, because an old server may be booting.
+ * was just checked goes on. Others wait for some minutes, because an old server may be booting. An
+ * answer without a verdict is no outage, and never permits.
  */
 public final class FenceGate implements OperationGate {
   private static final Logger LOG = Logger.getLogger(FenceGate.class);
@@ -35,7 +37,18 @@ public final class FenceGate implements OperationGate {
 
   private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
 
+  /** The statuses with which a service says that it cannot answer at the moment. */
+  private static final Set<Integer> OUTAGES = Set.of(429, 502, 503, 504);
+
   private record Permit(Instant given, Instant until) {}
+
+  private static final class UnexpectedAnswer extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    UnexpectedAnswer(int code, Throwable cause) {
+      super("it answered with HTTP status " + code + " and without a known verdict", cause);
+    }
+  }
 
   private final Function<Question, Uni<Answer>> ask;
   private final InstantSource clock;
@@ -44,6 +57,7 @@ public final class FenceGate implements OperationGate {
   private Instant prunedAt;
   private Instant firstFailure;
   private Instant lastFailure;
+  private Instant warnedAt;
 
   public FenceGate(Function<Question, Uni<Answer>> ask, InstantSource clock) {
     this.ask = ask;
@@ -51,7 +65,7 @@ public final class FenceGate implements OperationGate {
     this.prunedAt = clock.instant();
   }
 
-  /** Asks another process. Release 0.7 lacks the call, and has no fence. */
+  /** Asks another process. */
   public static Uni<Answer> askClusterService(ServiceClient services, Question question) {
     return Uni.createFrom()
         .completionStage(
@@ -65,21 +79,26 @@ public final class FenceGate implements OperationGate {
                         Map.of("Content-Type", "application/json"),
                         Mapper.toBytes(Mapper.json().valueToTree(question)))
                     .toCompletionStage())
-        .map(
-            reply -> {
-              if (!reply.ok() && reply.code() != 404) {
-                throw new IllegalStateException(
-                    "cluster-svc answered with HTTP status " + reply.code());
-              }
-              return reply.ok()
-                  ? Mapper.value(reply.body(), Answer.class)
-                  : Answer.permit(ASK_AGAIN);
-            })
+        .map(FenceGate::read)
         .onFailure(
             failure ->
                 failure instanceof ServiceClient.Failure known
                     && known.problem() == ServiceClient.Problem.OwnerUnknown)
         .recoverWithItem(Answer.permit(PATIENCE));
+  }
+
+  private static Answer read(ServiceClient.Reply reply) {
+    if (OUTAGES.contains(reply.code())) {
+      throw new IllegalStateException("cluster-svc answered with HTTP status " + reply.code());
+    }
+    if (!reply.ok() || !reply.body().hasNonNull("verdict")) {
+      throw new UnexpectedAnswer(reply.code(), null);
+    }
+    try {
+      return Mapper.value(reply.body(), Answer.class);
+    } catch (RuntimeException e) {
+      throw new UnexpectedAnswer(reply.code(), e);
+    }
   }
 
   @Override
@@ -104,6 +123,8 @@ public final class FenceGate implements OperationGate {
     return Uni.createFrom()
         .deferred(() -> ask.apply(new Question(cluster.namespace(), cluster.cluster(), fresh)))
         .map(answer -> remember(cluster, answer))
+        .onFailure(UnexpectedAnswer.class)
+        .recoverWithItem(failure -> refuse(cluster, failure))
         .onFailure()
         .recoverWithItem(failure -> decideAlone(cluster, failure));
   }
@@ -127,6 +148,18 @@ public final class FenceGate implements OperationGate {
       permits.remove(cluster);
     }
     return answer.verdict();
+  }
+
+  private synchronized Verdict refuse(ClusterKey cluster, Throwable failure) {
+    Instant now = clock.instant();
+    if (warnedAt == null || isOld(warnedAt, now)) {
+      warnedAt = now;
+      LOG.warnf(
+          "Changes to cluster %s wait until cluster-svc confirms that this management plane manages"
+              + " it: %s. Check the log of cluster-svc, and the setting %s",
+          cluster, failure.getMessage(), ServiceClient.addressKey(Owner.CLUSTER));
+    }
+    return remember(cluster, Answer.WAIT);
   }
 
   private synchronized Verdict decideAlone(ClusterKey cluster, Throwable failure) {

@@ -2,16 +2,23 @@ package io.clusterapi.http.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.fence.FenceCheck.Answer;
+import io.clusterapi.http.tls.InternalTls;
 import io.clusterapi.loop.operation.OperationGate.Verdict;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FenceGateTest {
   private int second;
@@ -77,6 +84,48 @@ class FenceGateTest {
 
     assertThat(begin(slow, "a", false)).as("after the answer").isNotDone();
     assertThat(asked).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "404, {}, WAIT",
+    "401, {}, WAIT",
+    "500, {}, WAIT",
+    "200, {}, WAIT",
+    "200, '{\"verdict\":\"OTHER\"}', WAIT",
+    "503, {}, PERMITTED"
+  })
+  void onlyAnOutageOfClusterSvcEndsTheWaitAndNoUnexpectedAnswer(
+      int code, String body, Verdict afterPatience) {
+    Vertx vertx = Vertx.vertx();
+    try {
+      int port =
+          vertx
+              .createHttpServer()
+              .requestHandler(request -> request.response().setStatusCode(code).end(body))
+              .listen(0, "127.0.0.1")
+              .toCompletionStage()
+              .toCompletableFuture()
+              .join()
+              .actualPort();
+      ServiceClient services =
+          new ServiceClient(
+              vertx,
+              new InternalTls(_ -> Optional.empty()),
+              _ -> Optional.of("http://127.0.0.1:" + port),
+              () -> InternalToken.of("token"));
+      FenceGate remote =
+          new FenceGate(
+              question -> FenceGate.askClusterService(services, question),
+              () -> Instant.EPOCH.plusSeconds(second));
+
+      for (second = 0; second < FenceGate.PATIENCE.toSeconds(); second += 100) {
+        assertThat(begin(remote, "a", false).join()).isEqualTo(Verdict.WAIT);
+      }
+      assertThat(begin(remote, "a", false).join()).isEqualTo(afterPatience);
+    } finally {
+      vertx.close();
+    }
   }
 
   private static CompletableFuture<Verdict> begin(FenceGate of, String cluster, boolean fresh) {

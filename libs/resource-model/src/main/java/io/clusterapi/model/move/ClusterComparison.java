@@ -24,12 +24,6 @@ public record ClusterComparison(
     return new ClusterComparison(differences, List.of(), Map.of(), List.of(), List.of());
   }
 
-  /** The services of release 0.5 send neither list. */
-  public ClusterComparison {
-    hosts = hosts == null ? List.of() : hosts;
-    creations = creations == null ? List.of() : creations;
-  }
-
   /**
    * An infrastructure machine.
    *

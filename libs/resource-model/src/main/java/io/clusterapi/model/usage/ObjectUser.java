@@ -21,18 +21,10 @@ public record ObjectUser(
     Need need,
     boolean guarded,
     boolean keepsSecret) {
-  /**
-   * The internal call that takes a {@code UsedObject}, and answers {@link Found}. Release 0.6 calls
-   * it by this name during a rolling upgrade.
-   */
+  /** The internal call that takes a {@code UsedObject}, and answers {@link Found}. */
   public static final String CALL = "credential-users";
 
   private static final int MOST_NAMES = 5;
-
-  /** Release 0.6 knows only users of credentials, and sends no need. */
-  public ObjectUser {
-    need = need == null ? Need.CREDENTIALS : need;
-  }
 
   /** The users of one object. */
   public record Found(List<ObjectUser> users) {

@@ -124,7 +124,7 @@ class FenceUpkeep implements ArrivalListener {
   public Optional<String> findObjection(ClusterName cluster) {
     Optional<Marker> successor = rows.findSuccessor(cluster).await().atMost(DATABASE);
     if (successor.isPresent()) {
-      // The clusterctl of release 0.7 releases the other services first.
+      // A forced release has reached the other services first, so they must hold it again.
       holding.request();
     }
     return successor.map(

@@ -110,8 +110,7 @@ class TicketTable implements InternalCall {
         .execute(values)
         .map(
             rows -> {
-              // Release 0.7 lacks this field, and the action that it announces.
-              ObjectNode answer = Mapper.json().createObjectNode().put("replaceable", true);
+              ObjectNode answer = Mapper.json().createObjectNode();
               rows.forEach(row -> answer.put("value", row.getString(0)));
               return answer;
             });

@@ -3,6 +3,7 @@ package io.clusterapi.gateway.intake;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.api.Answer;
 import io.clusterapi.gateway.api.ApiCall;
+import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.WriteIds;
 import io.clusterapi.model.Mapper;
@@ -73,8 +74,8 @@ final class WriteOnce {
         .put("content", submission.identity())
         .put("record", submission.position());
     return retries
-        .send(() -> store.call(Owner.CONTROLPLANE, request))
-        .map(answer -> new Registered(submission, answer.code() == 404 ? empty(200) : answer));
+        .send(() -> callStore(Owner.CONTROLPLANE, request))
+        .map(answer -> new Registered(submission, answer));
   }
 
   Future<Answer> run(
@@ -140,16 +141,31 @@ final class WriteOnce {
     ObjectNode request = Mapper.json().createObjectNode();
     unsent.getOrDefault(owner, new ArrayDeque<>()).forEach(request.putArray("take")::add);
     request.putArray("find").add(ids.applied()).add(ids.tried());
-    return store
-        .call(owner, request)
+    return callStore(owner, request)
         .map(
             answer -> {
               if (answer.ok()) {
                 unsent.remove(owner);
               }
-              // A service of release 0.5 keeps no ids, but takes writes during its upgrade.
-              return answer.code() == 404 ? empty(200) : answer;
+              return answer;
             });
+  }
+
+  /** The answer stands in for that of the write, and a deletion would take a 404 for a success. */
+  private Future<Answer> callStore(Owner owner, ObjectNode request) {
+    return store
+        .call(owner, request)
+        .map(
+            answer ->
+                answer.code() != 404
+                    ? answer
+                    : Answer.of(
+                        ApiFailure.of(
+                            500,
+                            "InternalError",
+                            ("%s answered the check for repeated submissions with HTTP status 404;"
+                                    + " check the gateway's setting %s, and submit the manifest again")
+                                .formatted(owner.service(), ServiceClient.addressKey(owner)))));
   }
 
   private void remember(Owner owner, String id) {

@@ -65,7 +65,6 @@ final class Destruction {
     try {
       parts = view.listParts(provider, namespace, name);
     } catch (ApiFailure failure) {
-      // During an upgrade, the provider may not have this call yet.
       plan.markIncomplete("The provider did not list the cloud resources: " + failure.getMessage());
       return;
     }
@@ -81,12 +80,6 @@ final class Destruction {
       }
     }
     parts.path("gaps").forEach(gap -> plan.markIncomplete(gap.asText()));
-    if (!parts.has("gaps")) {
-      plan.markIncomplete(
-          "The infrastructure provider runs an earlier release, which does not list the volumes"
-              + " and load balancers of the cluster's workloads."
-              + " Deleting the cluster may destroy these resources, or leave them in the cloud.");
-    }
   }
 
   private static List<JsonNode> ofOwner(JsonNode resources, Kind owner) {

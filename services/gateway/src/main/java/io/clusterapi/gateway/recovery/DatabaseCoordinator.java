@@ -17,7 +17,6 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,12 +32,8 @@ public class DatabaseCoordinator {
   private static final Duration BETWEEN_WATCHES = Duration.ofMillis(50);
   private static final Duration RETRY = Duration.ofSeconds(2);
 
-  /**
-   * The answers of all services.
-   *
-   * @param older the services whose release has no such check; nobody waits for them
-   */
-  record Answers(Map<String, DatabaseState> states, Set<String> silent, Set<String> older) {}
+  /** The answers of all services. */
+  record Answers(Map<String, DatabaseState> states, Set<String> silent) {}
 
   private final Vertx vertx;
   private final ServiceClient client;
@@ -68,7 +63,7 @@ public class DatabaseCoordinator {
 
   /** Gives each service its order. Never fails. */
   Future<Answers> askAll(Function<String, DatabaseOrder> orders) {
-    Map<String, Future<Optional<DatabaseState>>> asked = new TreeMap<>();
+    Map<String, Future<DatabaseState>> asked = new TreeMap<>();
     services.forEach(
         one -> asked.put(one.service(), call(client, one, orders.apply(one.service()))));
     return Future.join(List.copyOf(asked.values()))
@@ -79,16 +74,14 @@ public class DatabaseCoordinator {
     return askAll(service -> DatabaseOrder.of(Step.Read));
   }
 
-  private static Answers collect(Map<String, Future<Optional<DatabaseState>>> asked) {
-    Answers answers = new Answers(new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
+  private static Answers collect(Map<String, Future<DatabaseState>> asked) {
+    Answers answers = new Answers(new TreeMap<>(), new TreeSet<>());
     asked.forEach(
         (name, answer) -> {
           if (answer.failed()) {
             answers.silent().add(name);
-          } else if (answer.result().isPresent()) {
-            answers.states().put(name, answer.result().get());
           } else {
-            answers.older().add(name);
+            answers.states().put(name, answer.result());
           }
         });
     return answers;
@@ -102,9 +95,7 @@ public class DatabaseCoordinator {
         .onSuccess(
             state -> {
               coordinate();
-              later(
-                  state.isPresent() ? BETWEEN_WATCHES : DatabaseState.WATCH,
-                  () -> watch(service, state.orElse(null)));
+              later(BETWEEN_WATCHES, () -> watch(service, state));
             })
         .onFailure(failure -> later(RETRY, () -> watch(service, null)));
   }
@@ -156,9 +147,7 @@ public class DatabaseCoordinator {
     }
   }
 
-  /** Empty for a service of an older release. */
-  private Future<Optional<DatabaseState>> call(
-      ServiceClient sender, Owner service, DatabaseOrder order) {
+  private Future<DatabaseState> call(ServiceClient sender, Owner service, DatabaseOrder order) {
     return sender
         .send(
             service,
@@ -168,16 +157,12 @@ public class DatabaseCoordinator {
             Mapper.toBytes(Mapper.valueToTree(order)))
         .compose(
             reply -> {
-              if (reply.code() == 404) {
-                lastKnown.remove(service.service());
-                return Future.succeededFuture(Optional.empty());
-              }
               if (!reply.ok()) {
                 return Future.failedFuture("it answered with HTTP status " + reply.code());
               }
               DatabaseState state = Mapper.value(reply.body(), DatabaseState.class);
               lastKnown.put(service.service(), state);
-              return Future.succeededFuture(Optional.of(state));
+              return Future.succeededFuture(state);
             });
   }
 }

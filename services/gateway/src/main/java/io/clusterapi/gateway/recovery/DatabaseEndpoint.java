@@ -85,14 +85,6 @@ public final class DatabaseEndpoint implements Endpoint {
   }
 
   private static DatabaseOrder plan(Step step, Answers before) {
-    if (!before.older().isEmpty()) {
-      throw ApiFailure.of(
-          409,
-          "Conflict",
-          ("these services run an older release that does not support recovery from a database"
-                  + " rollback: %s. Finish the upgrade of the management plane first")
-              .formatted(String.join(", ", before.older())));
-    }
     if (!before.silent().isEmpty()) {
       throw ApiFailure.unavailable(
           2,
@@ -130,7 +122,6 @@ public final class DatabaseEndpoint implements Endpoint {
                     .put("phase", state.phase().name())
                     .put("finding", state.finding()));
     answers.silent().forEach(name -> services.putObject(name).put("phase", "NoAnswer"));
-    answers.older().forEach(name -> services.putObject(name).put("phase", "OlderRelease"));
     return new Answer(200, summary);
   }
 }

@@ -39,12 +39,8 @@ public class RecoveryCoordinator {
   private static final Duration STEP = Duration.ofMillis(500);
   private static final Duration RETRY = Duration.ofSeconds(3);
 
-  /**
-   * The answers of all services.
-   *
-   * @param older the services whose release cannot republish; nobody waits for them
-   */
-  record Answers(Map<String, RecoveryState> states, Set<String> silent, Set<String> older) {}
+  /** The answers of all services. */
+  record Answers(Map<String, RecoveryState> states, Set<String> silent) {}
 
   private final Vertx vertx;
   private final ServiceClient client;
@@ -87,23 +83,20 @@ public class RecoveryCoordinator {
   Future<Answers> askAll(Optional<RecoveryState> order) {
     ObjectNode request = Mapper.json().createObjectNode();
     order.ifPresent(given -> request.set("order", given.toJson()));
-    Map<String, Future<Optional<RecoveryState>>> asked = new TreeMap<>();
+    Map<String, Future<RecoveryState>> asked = new TreeMap<>();
     services.forEach(service -> asked.put(service.service(), call(client, service, request)));
     return Future.join(List.copyOf(asked.values()))
         .transform(all -> Future.succeededFuture(collect(asked)));
   }
 
-  private static Answers collect(Map<String, Future<Optional<RecoveryState>>> asked) {
-    Answers answers = new Answers(new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
+  private static Answers collect(Map<String, Future<RecoveryState>> asked) {
+    Answers answers = new Answers(new TreeMap<>(), new TreeSet<>());
     asked.forEach(
         (name, answer) -> {
           if (answer.failed()) {
             answers.silent().add(name);
           } else {
-            answer
-                .result()
-                .ifPresentOrElse(
-                    state -> answers.states().put(name, state), () -> answers.older().add(name));
+            answers.states().put(name, answer.result());
           }
         });
     return answers;
@@ -114,11 +107,7 @@ public class RecoveryCoordinator {
             client.waiting(RecoveryState.WATCH.plusSeconds(10).toMillis()),
             service,
             Mapper.json().createObjectNode().put("watch", true))
-        .compose(
-            state ->
-                state.filter(RecoveryState::underWay).isPresent()
-                    ? coordinate().map(STEP)
-                    : Future.succeededFuture(state.isPresent() ? STEP : RecoveryState.WATCH))
+        .compose(state -> state.underWay() ? coordinate().map(STEP) : Future.succeededFuture(STEP))
         .otherwise(RETRY)
         .onSuccess(pause -> later(pause, () -> watch(service)));
   }
@@ -155,8 +144,7 @@ public class RecoveryCoordinator {
     }
   }
 
-  /** Empty for a service of an older release. */
-  private static Future<Optional<RecoveryState>> call(
+  private static Future<RecoveryState> call(
       ServiceClient client, Owner service, ObjectNode request) {
     return client
         .send(
@@ -168,12 +156,9 @@ public class RecoveryCoordinator {
         .compose(RecoveryCoordinator::read);
   }
 
-  private static Future<Optional<RecoveryState>> read(Reply reply) {
-    if (reply.ok()) {
-      return Future.succeededFuture(Optional.of(RecoveryState.of(reply.body())));
-    }
-    return reply.code() == 404
-        ? Future.succeededFuture(Optional.empty())
+  private static Future<RecoveryState> read(Reply reply) {
+    return reply.ok()
+        ? Future.succeededFuture(RecoveryState.of(reply.body()))
         : Future.failedFuture("it answered with HTTP status " + reply.code());
   }
 }

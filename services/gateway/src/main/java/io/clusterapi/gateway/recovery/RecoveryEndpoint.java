@@ -79,14 +79,6 @@ public final class RecoveryEndpoint implements Endpoint {
                   + " A rebuild without them would block all clusters, so start them first")
               .formatted(String.join(", ", before.silent())));
     }
-    if (!before.older().isEmpty()) {
-      throw ApiFailure.of(
-          409,
-          "Conflict",
-          ("these services run an older release that cannot republish its state to Kafka:"
-                  + " %s. Finish the upgrade first")
-              .formatted(String.join(", ", before.older())));
-    }
     return coordinator
         .askAll(Optional.of(RecoveryOrders.begin(before.states().values())))
         .compose(
@@ -115,7 +107,6 @@ public final class RecoveryEndpoint implements Endpoint {
                     .put("phase", state.phase().name())
                     .put("round", state.round()));
     answers.silent().forEach(name -> services.putObject(name).put("phase", "NoAnswer"));
-    answers.older().forEach(name -> services.putObject(name).put("phase", "OlderRelease"));
     return new Answer(200, summary);
   }
 }

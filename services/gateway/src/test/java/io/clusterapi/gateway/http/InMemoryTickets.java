@@ -20,9 +20,6 @@ final class InMemoryTickets {
 
   volatile boolean down;
 
-  /** Whether it answers like release 0.7, which knows only put, find and take. */
-  volatile boolean older;
-
   synchronized void store(String id, String holder, String value) {
     rows.put(id, new Row(holder, value));
   }
@@ -35,8 +32,7 @@ final class InMemoryTickets {
 
   synchronized Future<ObjectNode> call(String name, ObjectNode request) {
     String action = request.path("action").asText();
-    boolean released = name.equals("tickets") && List.of("put", "find", "take").contains(action);
-    if (down || (older && !released)) {
+    if (down) {
       return Future.failedFuture(ApiFailure.unavailable(1, "cluster-svc does not answer"));
     }
     ObjectNode answer = Mapper.json().createObjectNode();
@@ -50,7 +46,7 @@ final class InMemoryTickets {
         answer.put("value", row.value());
       }
     }
-    return Future.succeededFuture(older ? answer : answer.put("replaceable", true));
+    return Future.succeededFuture(answer);
   }
 
   private Row change(String action, ObjectNode request) {

@@ -192,19 +192,6 @@ class SessionRenewalTest extends TwoGateways {
   }
 
   @Test
-  void whileClusterServiceRunsRelease07ASessionGoesOnWithoutRenewal() {
-    table.older = true;
-    clock.advance(Duration.ofHours(1));
-    assertThat(statusAt(first)).isEqualTo(200);
-    assertThat(issuer.refreshes).hasValue(0);
-
-    table.older = false;
-    failRefreshes(400, "invalid_grant");
-    clock.advance(Duration.ofSeconds(5));
-    assertThat(statusAt(first)).isEqualTo(401);
-  }
-
-  @Test
   void aSessionWhoseRowWentBackIsDecidedByTheIssuerAndDoesNotHang() {
     Runnable restore = table.takeSnapshot();
     clock.advance(FIVE_MINUTES);

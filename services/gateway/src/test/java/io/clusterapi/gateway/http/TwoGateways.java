@@ -111,7 +111,6 @@ abstract class TwoGateways {
   @AfterEach
   void checkSecretsAndReset() {
     table.down = false;
-    table.older = false;
     issuer.behavior = new TestIssuer.Behavior();
     issuer.refreshes.set(0);
     String stored = table.toString();

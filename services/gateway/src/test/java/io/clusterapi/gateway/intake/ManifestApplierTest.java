@@ -383,11 +383,20 @@ class ManifestApplierTest {
     assertThat(stored()).hasValue("a");
   }
 
-  @Test
-  void anOwnerOfAnOlderReleaseTakesWrites() {
-    idStore = (owner, request) -> Future.succeededFuture(WriteOnce.empty(404));
+  @ParameterizedTest
+  @ValueSource(strings = {"use", "find"})
+  void nothingIsWrittenOrDeletedIfTheCallForIdsIsNotFound(String call) {
+    deliver(set("a"));
+    idStore =
+        (owner, request) ->
+            request.has(call)
+                ? Future.succeededFuture(WriteOnce.empty(404))
+                : ids.call(owner, request);
 
-    assertThat(deliver(set("a")).get(0).getCode()).isEqualTo(201);
+    assertThat(deliver(set("b", "capi-id=1"), set("a", "capi-id=2", "capi-action=delete")))
+        .extracting(ManifestResult::getCode)
+        .containsExactly(500, 500);
+    assertThat(stored()).hasValue("a");
   }
 
   @Test

@@ -117,11 +117,6 @@ final class SessionStore {
     if (settings.issuer().filter(known -> known.issuer().equals(renewal.issuer())).isEmpty()) {
       return Future.succeededFuture(Optional.empty());
     }
-    if (!row.replaceable()) {
-      // During a rolling upgrade, the session behaves like one without a refresh token.
-      Instant limit = Instant.ofEpochMilli(renewal.confirmedAt()).plus(settings.sessionLife());
-      return Future.succeededFuture(valid.filter(any -> limit.isAfter(now)));
-    }
     boolean underWay = renewing.containsKey(keyOf(secret));
     if (renewal.isCurrent(now)) {
       return underWay || !renewal.isDue(now)

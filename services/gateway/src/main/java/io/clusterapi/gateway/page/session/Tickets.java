@@ -48,14 +48,10 @@ final class Tickets {
     }
   }
 
-  /**
-   * A ticket with its stored text.
-   *
-   * @param replaceable false while cluster-svc runs release 0.7, which cannot replace a row
-   */
-  record Row(Ticket ticket, String sealed, boolean replaceable) {
+  /** A ticket with its stored text. */
+  record Row(Ticket ticket, String sealed) {
     static Row seal(Ticket ticket, Secret secret) {
-      return new Row(ticket, ticket.seal(secret), true);
+      return new Row(ticket, ticket.seal(secret));
     }
 
     @Override
@@ -110,9 +106,7 @@ final class Tickets {
   private Optional<Row> open(ObjectNode answer, Secret secret) {
     String sealed = answer.path("value").asText();
     return answer.has("value")
-        ? Ticket.open(sealed, secret)
-            .filter(this::isValid)
-            .map(ticket -> new Row(ticket, sealed, answer.path("replaceable").asBoolean()))
+        ? Ticket.open(sealed, secret).filter(this::isValid).map(ticket -> new Row(ticket, sealed))
         : Optional.empty();
   }
 
