@@ -23,7 +23,7 @@ Machine/m:
   Cluster/demo: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForWorkersDeletion, message: "2 workers are left"}]}}}}
 ---
 {cause: Restoring, says: "Restoring the snapshot s1", next: "kubectl describe etcdrestore r -n team", objects: {
-  KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them."}]}},
+  KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them.", cause: {code: ControlPlaneLost, subject: etcd}}]}},
   EtcdRestore/r: {spec: {snapshotName: s1}, status: {phase: Booting, conditions: [{type: Ready, status: "False", reason: Booting, message: "Waiting for Machine cp-2"}]}}}}
 ---
 {cause: RestoreStalled, destroys: "the API server is silent", says: "the key is wrong", next: "clusterctl snapshot restore demo -n team --take-over", objects: {
@@ -32,7 +32,7 @@ Machine/m:
 ---
 {cause: ControlPlaneLost, destroys: "no instance is left, and the API server is silent", says: "and the etcd data is lost with them", next: "clusterctl snapshot restore demo -n team", objects: {
   Cluster/demo: {status: {conditions: [{type: Available, status: "True"}, {type: RemoteConnectionProbe, status: "False"}]}},
-  KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them."}]}},
+  KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them.", cause: {code: ControlPlaneLost, subject: etcd}}]}},
   Machine/m: {status: {conditions: [{type: Ready, status: "False"}]}},
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: Vanished, message: "an echo"}]}}}}
 ---
@@ -45,7 +45,7 @@ Machine/m:
   KubeadmControlPlane/cp: {status: {conditions: [{type: CertificatesCurrent, status: "False", reason: CertificatesExpired, message: "The certificates of Machine m expired at 2026-01-01T10:30:00Z, according to the last check"}]}}}}
 ---
 {cause: CertificatesExpired, says: "certificate has expired", next: "clusterctl get certificates -n team", objects: {
-  Cluster/demo: {spec: {paused: true}, status: {conditions: [{type: RemoteConnectionProbe, status: "False", reason: ProbeFailed, message: "TLS failed: the server's certificate has expired"}]}}}}
+  Cluster/demo: {spec: {paused: true}, status: {conditions: [{type: RemoteConnectionProbe, status: "False", reason: ProbeFailed, message: "TLS failed: the server's certificate has expired", cause: {code: ServerCertificateExpired}}]}}}}
 ---
 {cause: CertificatesUnusable, says: "demo-ca", next: "kubectl describe kubeadmcontrolplane cp -n team", objects: {
   KubeadmControlPlane/cp: {status: {conditions: [{type: CertificatesAvailable, status: "False", reason: NotAvailable, message: "Missing Secrets or keys: demo-ca"}]}}}}
@@ -57,7 +57,7 @@ Machine/m:
   Cluster/demo: {spec: {topology: {classRef: {name: small}}}, status: {conditions: [{type: TopologyReconciled, status: "False", reason: ReconcileFailed, message: "patch image fails"}]}}}}
 ---
 {cause: ExtensionHook, says: "the extension backup", next: "kubectl describe cluster demo -n team", objects: {
-  Cluster/demo: {spec: {topology: {classRef: {name: small}}}, status: {conditions: [{type: TopologyReconciled, status: "False", reason: ClusterUpgrading, message: "BeforeClusterUpgrade: the extension backup asks to wait"}]}}}}
+  Cluster/demo: {spec: {topology: {classRef: {name: small}}}, status: {conditions: [{type: TopologyReconciled, status: "False", reason: ClusterUpgrading, message: "BeforeClusterUpgrade: the extension backup asks to wait", cause: {code: HookBlocking, subject: BeforeClusterUpgrade}}]}}}}
 ---
 {cause: ExtensionHook, says: "the extension backup", next: "kubectl describe cluster demo -n team", objects: {
   Cluster/demo: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForBeforeDeleteHook, message: "the extension backup asks to wait"}]}}}}
@@ -98,7 +98,7 @@ Machine/m:
 ---
 {cause: CloudAccountMismatch, says: "AWS account 222233334444", next: "kubectl describe awscluster demo -n team", objects: {
   Cluster/demo: {status: {conditions: [{type: InfrastructureReady, status: "False", reason: NotReady, message: "an echo"}]}},
-  KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them."}]}},
+  KubeadmControlPlane/cp: {status: {conditions: [{type: Available, status: "False", reason: NotAvailable, message: "The hosts of all control-plane Machines are gone, and etcd with them.", cause: {code: ControlPlaneLost, subject: etcd}}]}},
   AWSCluster/demo: {status: {conditions: [{type: LoadBalancerReady, status: "False", reason: Vanished, message: "an echo"}, {type: VpcReady, status: "False", reason: CloudAccountMismatch, message: "the provider reaches AWS account 222233334444"}]}}}}
 ---
 {cause: QuotaExceeded, says: "8 vCPUs", next: "kubectl describe awsmachine m -n team", objects: {
@@ -187,7 +187,7 @@ Machine/m:
   MachineDeployment/md: {status: {conditions: [{type: ScalingUp, status: "True", reason: ScalingUp, message: "Scaling up from 1 to 2 replicas"}]}}}}
 ---
 {cause: ScalingBlocked, says: "because: AWSMachineTemplate t", next: "kubectl describe machinedeployment md -n team", objects: {
-  MachineDeployment/md: {status: {conditions: [{type: ScalingUp, status: "True", reason: ScalingUp, message: "Scaling up is blocked because:\n* AWSMachineTemplate t does not exist"}]}}}}
+  MachineDeployment/md: {status: {conditions: [{type: ScalingUp, status: "True", reason: ScalingUp, message: "Scaling up is blocked because:\n* AWSMachineTemplate t does not exist", cause: {code: PreflightFailed}}]}}}}
 ---
 {cause: AdoptionRefused, says: "Machine x", next: "kubectl describe kubeadmcontrolplane cp -n team", objects: {
   KubeadmControlPlane/cp: {status: {conditions: [{type: MachinesAdopted, status: "False", reason: AdoptionFailed, message: "* Machine x is too old"}]}}}}
@@ -202,10 +202,10 @@ Machine/m:
   MachineDeployment/md: {spec: {rollout: {strategy: {type: OnDelete}}}, status: {conditions: [{type: RollingOut, status: "True", reason: RollingOut, message: "Rolling out 2 not up-to-date replicas"}]}}}}
 ---
 {cause: Downgrade, says: "v1.35.3 has joined", next: "clusterctl upgrade undo demo -n team", objects: {
-  KubeadmControlPlane/cp: {status: {conditions: [{type: RollingOut, status: "True", reason: RollingOut, message: "Rolling out\n* a Machine of v1.35.3 has joined, and etcd has no way back. Set"}]}}}}
+  KubeadmControlPlane/cp: {status: {conditions: [{type: RollingOut, status: "True", reason: RollingOut, message: "Rolling out\n* a Machine of v1.35.3 has joined, and etcd has no way back. Set", cause: {code: Downgrade, message: "a Machine of v1.35.3 has joined, and etcd has no way back"}}]}}}}
 ---
 {cause: SnapshotBeforeUpgrade, says: "hourly waits for a snapshot", next: "clusterctl snapshot list demo -n team", objects: {
-  KubeadmControlPlane/cp: {status: {conditions: [{type: RollingOut, status: "True", reason: RollingOut, message: "Rolling out\n* spec.beforeUpgrade of EtcdSnapshotSchedule hourly waits for a snapshot"}]}}}}
+  KubeadmControlPlane/cp: {status: {conditions: [{type: RollingOut, status: "True", reason: RollingOut, message: "Rolling out\n* spec.beforeUpgrade of EtcdSnapshotSchedule hourly waits for a snapshot", cause: {code: SnapshotPending, message: "spec.beforeUpgrade of EtcdSnapshotSchedule hourly waits for a snapshot"}}]}}}}
 ---
 {cause: Rotating, says: "in phase Trust", next: "kubectl describe credentialrotation k -n team", objects: {
   CredentialRotation/k: {status: {phase: Trust, conditions: [{type: Ready, status: "False", reason: Trust, message: "Waiting for the workers"}]}}}}

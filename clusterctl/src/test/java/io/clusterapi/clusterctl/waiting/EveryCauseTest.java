@@ -10,6 +10,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.redaction.FieldRedaction;
 import io.clusterapi.model.waiting.Cause;
 import io.clusterapi.model.waiting.Effect;
@@ -122,6 +123,32 @@ class EveryCauseTest extends CommandTest {
         .filter(object -> object.path("spec").has("clusterUID"))
         .forEach(order -> order.withObject("/spec").set("clusterUID", FieldRedaction.HIDDEN));
     assertThat(findCause(objects)).as("as release 0.5 stored them").isEqualTo(cause);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "ControlPlaneLost",
+        "ExtensionHook",
+        "ScalingBlocked",
+        "Downgrade",
+        "SnapshotBeforeUpgrade"
+      })
+  void conditionsThatWereStoredWithoutTheirCauseStillShowAWait(Cause cause) {
+    Map<String, ObjectNode> objects = build(findCase(cause));
+    objects.values().stream()
+        .flatMap(object -> object.findParents(ConditionCause.FIELD).stream())
+        .forEach(condition -> ((ObjectNode) condition).remove(ConditionCause.FIELD));
+    // cluster-svc derives this condition from statuses, and reads no cause for it.
+    objects
+        .get("Cluster/demo")
+        .withArray("/status/conditions")
+        .addObject()
+        .put("type", "Reconciling")
+        .put("status", "True")
+        .put("reason", "Reconciling");
+
+    assertThat(findCause(objects)).isNotEqualTo(Cause.None);
   }
 
   @ParameterizedTest

@@ -1,7 +1,6 @@
 package io.clusterapi.model.check;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.clusterapi.model.conditions.LegacyMessages;
 import java.util.Locale;
 
 /**
@@ -10,8 +9,7 @@ import java.util.Locale;
  * @param subject one of {@link Subjects}
  * @param field empty if the finding concerns the whole object
  * @param remedy empty if it has passed
- * @param retryable whether a later check may settle an unknown result. It is null in the answers of
- *     releases up to 0.7
+ * @param retryable whether a later check may settle an unknown result
  */
 public record Finding(
     Result result,
@@ -21,14 +19,10 @@ public record Finding(
     String field,
     String found,
     String remedy,
-    Boolean retryable) {
+    boolean retryable) {
 
   /** The remedy of an unknown result that a later check may settle. */
   public static final String AGAIN = "Run the check again";
-
-  public Finding {
-    retryable = retryable == null ? LegacyMessages.asksForRetry(remedy) : retryable;
-  }
 
   public Finding(
       Result result,

@@ -97,9 +97,7 @@ public record ConditionCause(Code code, String subject, String message) {
 
   /** The cause of a condition in any API version, if it has that code. */
   public static Optional<ConditionCause> find(JsonNode condition, Code code) {
-    return findDeclared(condition)
-        .or(() -> LegacyMessages.findCause(condition, code))
-        .filter(cause -> cause.code == code);
+    return findDeclared(condition).filter(cause -> cause.code == code);
   }
 
   private static Optional<ConditionCause> findDeclared(JsonNode condition) {
@@ -113,7 +111,6 @@ public record ConditionCause(Code code, String subject, String message) {
 
   private static JsonNode toTree(Condition condition) {
     ObjectNode tree = JsonNodeFactory.instance.objectNode();
-    tree.put("message", condition.getMessage() == null ? "" : condition.getMessage());
     if (condition.getAdditionalProperties().get(FIELD) instanceof Map<?, ?> members) {
       ObjectNode cause = tree.putObject(FIELD);
       members.forEach((name, value) -> cause.put(String.valueOf(name), String.valueOf(value)));

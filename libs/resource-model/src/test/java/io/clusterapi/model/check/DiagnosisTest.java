@@ -2,7 +2,6 @@ package io.clusterapi.model.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.model.Mapper;
 import org.junit.jupiter.api.Test;
 
 class DiagnosisTest {
@@ -32,14 +31,5 @@ class DiagnosisTest {
   @Test
   void wordsAloneAreNeitherAFieldNorAFix() {
     assertThat(Diagnosis.of("spec.x: wrong: correct it").isActionable()).isFalse();
-  }
-
-  @Test
-  void onlyAFindingOfAnOlderReleaseIsRetryableByItsRemedy() {
-    Finding declared = new FieldRef("Cluster", "c", "").unknown("image", "x", Finding.AGAIN);
-    var older = Mapper.json().createObjectNode().put("remedy", "Run the check again");
-
-    assertThat(Mapper.json().convertValue(declared, Finding.class).retryable()).isFalse();
-    assertThat(Mapper.json().convertValue(older, Finding.class).retryable()).isTrue();
   }
 }

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ConditionCauseTest {
@@ -34,43 +33,6 @@ class ConditionCauseTest {
     assertThat(ConditionCause.findAll(store(condition("Reworded")), code)).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          CloudResourceFailed | subnet-a | `` | subnet-a: the range overlaps (NetcfgInvalidSubnet)
-          ClusterFailed | c1 | `` | Cluster c1: no such kind
-          ControlPlaneLost | `` | `` | The hosts of all control-plane Machines are gone
-          ControlPlaneLost | etcd | `` | The hosts of all control-plane Machines are gone, and etcd
-          CredentialsRotated | `` | `` | * A CredentialRotation has changed the credentials
-          Downgrade | `` | v2 has joined, and etcd has no way back | * v2 has joined, and etcd has no way back. Set v2
-          FieldRejected | spec.location | `` | spec.location: expected westeurope
-          GeneratingCertificates | `` | `` | Generating c1-ca, c1-etcd
-          HoldOverridden | `` | `` | Certificates expire soon, so these Machines are replaced
-          HookBlocking | BeforeClusterCreate | `` | BeforeClusterCreate: the extension h.b is blocking
-          KubeletVersionDiffers | `` | `` | * Node.status.nodeInfo.kubeletVersion v1, v2 required
-          PreflightFailed | `` | `` | Scaling up from 0 to 3 replicas is blocked because:
-          PreflightFailed | `` | `` | * Updates in place wait: the control plane is upgrading
-          ServerCertificateExpired | `` | `` | TLS failed: the server's certificate has expired
-          SnapshotPending | `` | spec.beforeUpgrade of EtcdSnapshotSchedule s waits | * spec.beforeUpgrade of EtcdSnapshotSchedule s waits
-          VersionPending | `` | `` | Waiting until KubeadmControlPlane kcp has spec.version v1
-          """)
-  void theMessagesOfOlderReleasesHaveTheirCauses(
-      Code code, String subject, String line, String message) {
-    assertThat(ConditionCause.findAll(store(condition(message)), code))
-        .containsExactly(new ConditionCause(code, subject, line));
-  }
-
-  @Test
-  void aDeclaredCauseOverridesTheMessage() {
-    ObjectNode stored = store(ConditionCause.of(Code.Downgrade).addTo(condition("Generating x")));
-
-    assertThat(ConditionCause.findAll(stored, Code.GeneratingCertificates)).isEmpty();
-  }
-
-  /** Release 0.7 has the same type for conditions, and carries only fields that it cannot read. */
   @Test
   void aPlannerThatRewritesAConditionDropsItsCause() {
     ObjectNode stored = store(ConditionCause.of(Code.Downgrade).addTo(condition("Old")));

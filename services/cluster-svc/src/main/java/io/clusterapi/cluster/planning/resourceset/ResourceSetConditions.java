@@ -8,6 +8,7 @@ import io.clusterapi.model.addons.ClusterResourceSet;
 import io.clusterapi.model.addons.ClusterResourceSetStatus;
 import io.clusterapi.model.conditions.ConditionCause;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.model.conditions.LegacyMessages;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -84,9 +85,13 @@ final class ResourceSetConditions {
     return set.getStatus() != null && Conditions.isFalse(set.getStatus().conditions, TYPE);
   }
 
+  /** Only the named Cluster rewrites a failure, so one without a cause would stay for ever. */
   private boolean namesThisCluster(ClusterResourceSet set) {
-    return ConditionCause.find(set.getStatus().conditions, TYPE, ConditionCause.Code.ClusterFailed)
-        .filter(cause -> cause.subject().equals(name))
+    List<Condition> conditions = set.getStatus().conditions;
+    return ConditionCause.find(conditions, TYPE, ConditionCause.Code.ClusterFailed)
+        .map(ConditionCause::subject)
+        .or(() -> LegacyMessages.findFailedCluster(Conditions.message(conditions, TYPE)))
+        .filter(name::equals)
         .isPresent();
   }
 

@@ -307,6 +307,19 @@ class ResourceSetPlannerTest {
   }
 
   @Test
+  void aStoredProblemWithoutACauseEndsWhenItsClusterIsWell() {
+    world.source("ConfigMap", "calico", "digest-1", "");
+    world.cluster.put(
+        set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
+    world.cluster.succeed(world.reconcile().begun().get(0), "{}");
+    problem("Cluster c1: no such kind");
+
+    world.reconcile();
+
+    assertThat(Conditions.isTrue(set().getStatus().conditions, "ResourcesApplied")).isTrue();
+  }
+
+  @Test
   void theProblemOfAClusterGoesWithIt() {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(

@@ -6,14 +6,12 @@ import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.check.MachineCheck;
-import io.clusterapi.model.conditions.LegacyMessages;
 import io.clusterapi.model.operations.UpgradeFinding;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Asks cluster-svc for the pre-flight's check of a new Machine in the cloud. */
@@ -59,8 +57,7 @@ public final class MachineChecks {
 
   private static Problem describe(UpgradeFinding finding) {
     String found = finding.object + ": " + finding.message.replaceFirst("\\.$", "");
-    return Objects.requireNonNullElse(
-            finding.retryable, LegacyMessages.asksForRetry(finding.remedy))
+    return Boolean.TRUE.equals(finding.retryable)
         ? new Problem(false, found)
         : new Problem(true, found + ". " + finding.remedy);
   }
