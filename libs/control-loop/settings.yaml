@@ -23,9 +23,9 @@ Services with a store:
   capi.feature-level.raise-at-start: Whether a service raises its [feature level](../guide/kubernetes.md#upgrade) at startup. Enable it only if you stop all services for an upgrade. The local stack sets `true`.
   capi.replicas.active: Whether [all replicas of a service share the work](../guide/replicas.md), instead of only the leader.
   capi.leadership.candidate: If `false`, the process validates its settings and forwards requests, but never becomes the leader or migrates the database. It also starts beside services of an older release. `clusterctl upgrade apply` uses this to test a new version.
-  capi.reconcile.at-once: Maximum number of clusters that are reconciled concurrently. The former name `capi.lanes.at-once` still works.
-  capi.reconcile.threads: Number of reconciliation threads. The former name `capi.lanes.threads` still works.
-  capi.reconcile.clusters-in-memory: Number of clusters that are cached between reconciliations. Other clusters are read from the database when they change. The former name `capi.lanes.slices-in-memory` still works.
+  capi.reconcile.at-once: Maximum number of clusters that are reconciled concurrently.
+  capi.reconcile.threads: Number of reconciliation threads.
+  capi.reconcile.clusters-in-memory: Number of clusters that are cached between reconciliations. Other clusters are read from the database when they change.
   capi.conditions.settle: How long a service may delay writing [changes that trigger no action](../adr/0017-changes-nobody-acts-on-wait.md). Zero disables the delay.
   capi.operations.at-once: Maximum number of concurrent operations, such as cloud calls.
   capi.journal.kept-in-memory: Maximum number of entries of the change journal that are cached for watches and for publishing to Kafka.

@@ -6,6 +6,7 @@ import io.clusterapi.local.settings.SettingCatalog;
 import io.clusterapi.local.settings.SettingType;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -105,6 +106,10 @@ public final class SettingChecks implements InstallStep {
             preflight.problem(
                 "The value of %s in %s has a line break or another control character. Remove that character."
                     .formatted(name, file));
+          } else if (name.startsWith("MP_MESSAGING_INCOMING_")) {
+            SettingCatalog.findProblem(name.toLowerCase(Locale.ROOT).replace('_', '.'), value)
+                .ifPresent(
+                    problem -> preflight.problem("%s sets %s. %s".formatted(file, name, problem)));
           } else if (name.endsWith("_FILE") && !value.isEmpty()) {
             preflight.requireReadable(name, Path.of(value));
           }

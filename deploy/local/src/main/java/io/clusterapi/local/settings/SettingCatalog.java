@@ -22,6 +22,12 @@ public final class SettingCatalog {
   /** The prefixes of the libraries' own settings, which the services get unchecked. */
   private static final List<String> LIBRARIES = List.of("kafka.", "mp.messaging.", "quarkus.otel.");
 
+  private static final String INCOMING = "mp.messaging.incoming.";
+
+  /** A setting for any other incoming channel would keep the services from starting. */
+  private static final List<String> CHANNELS =
+      List.of("states", "commands", "history", "manifests");
+
   private static final Map<String, SettingType> TYPES = load();
 
   private SettingCatalog() {}
@@ -63,6 +69,12 @@ public final class SettingCatalog {
 
   /** Says what is wrong with the setting, and what to do. An empty value unsets a key. */
   public static Optional<String> findProblem(String key, String value) {
+    if (key.startsWith(INCOMING)
+        && CHANNELS.stream().noneMatch(channel -> key.startsWith(INCOMING + channel + "."))) {
+      return Optional.of(
+          "There is no setting %s. Use one of the incoming channels %s."
+              .formatted(key, String.join(", ", CHANNELS)));
+    }
     Optional<SettingType> known = typeOf(key);
     if (known.isEmpty()) {
       String near = Pruning.nearest(key.toLowerCase(Locale.ROOT).replace('_', '.'), TYPES.keySet());

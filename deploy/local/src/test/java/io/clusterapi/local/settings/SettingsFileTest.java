@@ -45,6 +45,8 @@ class SettingsFileTest {
         "capi.log.levle=INFO | Did you mean capi.log.level?",
         "CAPI_LOG_LEVEL=INFO | Did you mean capi.log.level?",
         "quarkus.http.port=1 | There is no setting quarkus.http.port",
+        "capi.lanes.threads=2 | There is no setting",
+        "mp.messaging.incoming.facts.client.id=a | incoming channels states, ",
         "capi.page.enabled=nope | true or false",
         "capi.backup.every=5S | from 1M to 31D",
         "capi.backup.keep=99999999999999999999 | from 1 to 5000",

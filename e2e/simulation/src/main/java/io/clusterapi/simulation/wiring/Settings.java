@@ -1,6 +1,5 @@
 package io.clusterapi.simulation.wiring;
 
-import io.clusterapi.loop.config.FormerNames;
 import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.Converters;
@@ -27,7 +26,6 @@ final class Settings {
     SmallRyeConfigBuilder builder =
         new SmallRyeConfigBuilder()
             .addDefaultInterceptors()
-            .withInterceptors(new FormerNames())
             .withSources(new EnvConfigSource(environment, EnvConfigSource.ORDINAL))
             .withSources(new PropertiesConfigSource(program.defaults(), "defaults", 100))
             .withDefaultValue("quarkus.application.version", version)

@@ -58,7 +58,6 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.TopicPartition;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 
 /** A whole service with its broker and database: operations, commands, relay, outages. */
@@ -85,11 +84,7 @@ class ServiceTest {
   private final EventCodec codec = new EventCodec();
 
   @Test
-  void formerNamesOfSettingsAndMetricsStillWork() {
-    assertThat(ConfigProvider.getConfig().getValue("capi.reconcile.clusters-in-memory", int.class))
-        .isEqualTo(199);
-    assertThat(kafka.getConsumer("states").configuration().get("client.id").toString())
-        .contains("by-former-name");
+  void formerNamesOfMetricsStillWork() {
     assertThat(metrics.find("capi.reconcile.waiting").gauge()).isNotNull();
     assertThat(metrics.find("capi.lanes.waiting").gauge()).isNotNull();
   }
