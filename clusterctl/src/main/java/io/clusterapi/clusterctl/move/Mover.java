@@ -290,9 +290,7 @@ public final class Mover {
     return Departure.read(source, move.namespaces(), move.clusters()).checked(leaves);
   }
 
-  /** The manuals of releases 0.6 and 0.7 each name one of these lines. */
   static void announcePause(Consumer<String> out) {
-    out.accept("Stopping the source's work on the clusters");
     out.accept("Pausing reconciliation in the source");
   }
 
@@ -314,10 +312,6 @@ public final class Mover {
       plane.finish(
           move, () -> Departure.read(plane, move.namespaces(), move.clusters()).plan().moved());
     } else {
-      if (!move.givesUp()) {
-        // The manual of release 0.6 names this line.
-        out.accept("Starting the target's work on the clusters");
-      }
       out.accept(
           move.givesUp()
               ? "Removing the copies from the target"

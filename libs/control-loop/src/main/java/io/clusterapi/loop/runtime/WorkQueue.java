@@ -109,9 +109,6 @@ public class WorkQueue implements Intake {
             "Delay that is added between the reconciliations of a busy namespace, so that other"
                 + " namespaces get enough CPU")
         .register(metrics);
-    Gauge.builder("capi.lanes.waiting", () -> waiting())
-        .description("The former name of capi_reconcile_waiting")
-        .register(metrics);
   }
 
   /** Starts reconciliations. Until then inputs are collected. */

@@ -32,7 +32,6 @@ import io.clusterapi.schemas.EventCodec;
 import io.clusterapi.schemas.RecordKey;
 import io.clusterapi.schemas.Topics;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.smallrye.mutiny.Uni;
@@ -75,19 +74,12 @@ class ServiceTest {
   @Inject ScriptedOperation operations;
   @Inject Pool pool;
   @Inject LeaderAddress leader;
-  @Inject MeterRegistry metrics;
   @Inject KafkaClientService kafka;
 
   @Broker.Injected Broker.Handle broker;
 
   private final String cluster = "c-" + UUID.randomUUID();
   private final EventCodec codec = new EventCodec();
-
-  @Test
-  void formerNamesOfMetricsStillWork() {
-    assertThat(metrics.find("capi.reconcile.waiting").gauge()).isNotNull();
-    assertThat(metrics.find("capi.lanes.waiting").gauge()).isNotNull();
-  }
 
   @Test
   void anIdleChannelFetchesEveryTwoSeconds() {

@@ -126,10 +126,7 @@ class FleetMetrics {
     } catch (RuntimeException e) {
       gauges.hide();
       if (!thread.isShutdown()) {
-        // The runbooks of releases 0.6 and 0.7 search for different parts of this line.
-        LOG.warnf(
-            "cannot count the clusters for the metrics, so they are not counted: %s",
-            PlainWords.of(e));
+        LOG.warnf("cannot count the clusters for the metrics: %s", PlainWords.of(e));
       }
     }
   }
