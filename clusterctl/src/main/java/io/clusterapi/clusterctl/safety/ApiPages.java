@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.core.Cluster;
@@ -37,8 +36,7 @@ public record ApiPages(ApiClient api) implements SafetySurvey.Pages {
       if (kind.type() == Cluster.class) {
         throw failure;
       }
-      throw new SafetySurvey.Unreadable(
-          failure.getMessage(), failure instanceof ApiFailure answer && answer.code() == 403);
+      throw new SafetySurvey.Unreadable(failure.getMessage());
     }
   }
 

@@ -42,9 +42,10 @@ class AwsCheckTest extends CheckContract<AwsFixture> {
   }
 
   @Test
-  void thePolicyOfAnEarlierReleasePasses() {
+  void thePolicyOfRelease05LacksTwoRights() {
     withheld.addAll(List.of("ec2:DescribeDhcpOptions", "ec2:ModifyNetworkInterfaceAttribute"));
-    assertThat(check()).isEmpty();
+    assertFailed(check(), "AWSCluster spec.identityRef", "ec2:DescribeDhcpOptions");
+    assertFailed(check(), "AWSCluster spec.identityRef", "ec2:ModifyNetworkInterfaceAttribute");
   }
 
   @Test
@@ -180,7 +181,6 @@ servicequotas:GetServiceQuota | quota
     UsersNetwork network = network();
     String first = network.subnet('a');
     AWSCluster cluster = network.cluster(first, network.subnet('b'));
-    withheld.add("ec2:DescribeDhcpOptions");
     assertThat(check(List.of(cluster, AwsFiles.templateIn(first)))).isEmpty();
 
     domains.add("eu-central-1b");

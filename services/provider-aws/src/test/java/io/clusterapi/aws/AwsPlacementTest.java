@@ -245,17 +245,10 @@ class AwsPlacementTest extends OnSimulator<AwsFixture> {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "shop.example lab.example, true, shop.example",
-    "eu-central-1.compute.internal, true,",
-    "shop.example, false,"
-  })
-  void aMachineHasItsNameInTheDhcpDomain(String declared, boolean allowed, String added) {
+  @CsvSource({"shop.example lab.example, shop.example", "eu-central-1.compute.internal,"})
+  void aMachineHasItsNameInTheDhcpDomain(String declared, String added) {
     network.nameDomain(declared);
     ProviderRun run = run(network.cluster(network.subnet('a')), AwsFixture.template());
-    if (!allowed) {
-      faults(denied("ec2:DescribeDhcpOptions"));
-    }
     run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
     start(run, "w-0", A);
 
@@ -269,6 +262,20 @@ class AwsPlacementTest extends OnSimulator<AwsFixture> {
                 : List.of(own, own.replace("eu-central-1.compute.internal", added)));
     assertThat(run.complaints()).isEmpty();
     assertThat(cloud.simulator().faults().calls()).containsEntry("ec2:DescribeDhcpOptions", 1);
+  }
+
+  @Test
+  void aMissingRightToReadTheDhcpDomainIsReported() {
+    network.nameDomain("shop.example");
+    ProviderRun run = run(network.cluster(network.subnet('a')), AwsFixture.template());
+    faults(denied("ec2:DescribeDhcpOptions"));
+
+    run.until(
+        "the right is named",
+        () -> run.complaints().stream().anyMatch(text -> text.contains("DescribeDhcpOptions")));
+
+    faults();
+    run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
   }
 
   private static Fault denied(String action) {

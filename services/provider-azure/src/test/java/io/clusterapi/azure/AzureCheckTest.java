@@ -32,11 +32,10 @@ class AzureCheckTest extends CheckContract<AzureFixture> {
   }
 
   @Test
-  void onlyPoolsNeedToReadScaleSets() {
+  void aClusterWithoutPoolsAlsoNeedsToReadScaleSets() {
     String action = "Microsoft.Compute/virtualMachineScaleSets/read";
     withheld.add(action);
-    assertThat(check()).isEmpty();
-    assertFailed(check("AzureMachinePool", ""), "AzureCluster spec.identityRef", action);
+    assertFailed(check(), "AzureCluster spec.identityRef", action);
   }
 
   @Test

@@ -19,16 +19,12 @@ class AzureHostInventoryTest extends InventoryContract<AzureFixture> {
   }
 
   @Test
-  void aRoleWithoutScaleSetsFindsTheMachines() {
-
-    ProviderRun run = ProviderRun.of(fixture, cloud, declared());
-
-    makeAndForget(run, List.of("w-0"));
-    var all = fixture.inventory().list(AzureFixture.ACCOUNT);
-
+  void aMissingRightFailsTheSearch() {
+    makeAndForget(ProviderRun.of(fixture, cloud, declared()), List.of("w-0"));
     try {
       forbid("/virtualMachineScaleSets/read");
-      assertThat(fixture.inventory().list(AzureFixture.ACCOUNT)).isNotEmpty().isEqualTo(all);
+      assertThatThrownBy(() -> fixture.inventory().list(AzureFixture.ACCOUNT))
+          .hasMessageContaining("virtualMachineScaleSets");
       forbid("/virtualMachines/read");
       assertThatThrownBy(() -> fixture.inventory().list(AzureFixture.ACCOUNT))
           .hasMessageContaining("virtualMachines");

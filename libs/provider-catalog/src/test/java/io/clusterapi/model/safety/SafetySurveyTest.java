@@ -151,22 +151,6 @@ class SafetySurveyTest {
   }
 
   @Test
-  void aRoleWithoutRestoresGetsItsVerdictAndAWarning() {
-    SafetySurvey.Pages pages =
-        (kind, namespace, query) -> {
-          if (kind.kind().equals("EtcdRestore")) {
-            throw new SafetySurvey.Unreadable("forbidden", true);
-          }
-          return fleet.read(kind, namespace, query);
-        };
-
-    SafetyReport report = SafetySurvey.run(pages, List.of(""), "", SafetyLimits.DEFAULT, NOW);
-
-    assertThat(report.verdict()).isEqualTo(Verdict.Safe);
-    assertThat(report.unread()).singleElement().asString().contains("running restores");
-  }
-
-  @Test
   void aReportOnNoClusterIsNotSafe() {
     fleet.remove("Cluster/shop");
 

@@ -79,18 +79,8 @@ public final class SafetySurvey {
   public static final class Unreadable extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final boolean forbidden;
-
     public Unreadable(String why) {
-      this(why, false);
-    }
-
-    /**
-     * @param forbidden whether the user lacks the permission
-     */
-    public Unreadable(String why, boolean forbidden) {
       super(why);
-      this.forbidden = forbidden;
     }
   }
 
@@ -169,13 +159,8 @@ public final class SafetySurvey {
           next = page.at("/metadata/continue").asText("");
         } while (!next.isEmpty());
       } catch (Unreadable refusal) {
-        // The roles for release 0.5 lack this kind.
-        boolean optional = refusal.forbidden && type == EtcdRestore.class;
-        if (!optional) {
-          gaps.add(new Gap(type, namespace));
-        }
-        String effect = optional ? "The results do not include running restores. " : "";
-        unread.add(new Unread(kind.kind(), namespace, effect + refusal.getMessage()));
+        gaps.add(new Gap(type, namespace));
+        unread.add(new Unread(kind.kind(), namespace, refusal.getMessage()));
       }
     }
   }

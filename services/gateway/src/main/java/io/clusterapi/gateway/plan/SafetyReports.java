@@ -113,7 +113,7 @@ public final class SafetyReports implements Endpoint {
       throw new SafetySurvey.Unreadable(view.hasTimeLeft() ? outage.getMessage() : LATE);
     }
     if (!answer.ok()) {
-      throw new SafetySurvey.Unreadable(answer.message(), answer.code() == 403);
+      throw new SafetySurvey.Unreadable(answer.message());
     }
     return answer.body();
   }

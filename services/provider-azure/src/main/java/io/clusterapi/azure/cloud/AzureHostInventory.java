@@ -10,18 +10,15 @@ import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.CloudSearch.Marked;
 import io.clusterapi.model.move.ClusterName;
-import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.HostInventory;
 import io.clusterapi.provider.part.Account;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jboss.logging.Logger;
 
 /**
  * Lists the virtual machines, scale sets and networks of a subscription that have an owner's tag.
  */
 public final class AzureHostInventory implements HostInventory {
-  private static final Logger LOG = Logger.getLogger(AzureHostInventory.class);
 
   private final ArmCalls calls;
 
@@ -47,20 +44,8 @@ public final class AzureHostInventory implements HostInventory {
         .toList();
   }
 
-  /** A role for release 0.5 may read scale sets only if it may also create them. */
   private List<ObjectNode> list(Account account, ArmType type) {
-    try {
-      return await(calls.list(account, type, type.listIn(ArmCalls.subscription(account))));
-    } catch (CloudException failure) {
-      if (type != ArmType.SCALE_SET || !"AuthorizationFailed".equals(failure.failure().code())) {
-        throw failure;
-      }
-      LOG.warnf(
-          "The search for cloud resources in %s skips scale sets: grant the permission"
-              + " Microsoft.Compute/virtualMachineScaleSets/read to include them",
-          account);
-      return List.of();
-    }
+    return await(calls.list(account, type, type.listIn(ArmCalls.subscription(account))));
   }
 
   /** AKS copies the tags of a cluster and its pools to its own scale sets and network. */

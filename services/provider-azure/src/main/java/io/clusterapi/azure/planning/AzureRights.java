@@ -38,7 +38,6 @@ public final class AzureRights {
   private static final String ASSIGN =
       "Assign the role printed by: clusterctl generate policy -f FILE";
 
-  private static final String SCALE_SETS = "Microsoft.Compute/virtualMachineScaleSets/";
   private static final String NETWORKS = "Microsoft.Network/virtualNetworks/";
 
   /**
@@ -74,10 +73,6 @@ public final class AzureRights {
     Set<String> actions = new TreeSet<>(RoleDefinition.actions(needed.apply(feature -> true)));
     Set<String> certain =
         RoleDefinition.actions(needed.apply(feature -> !ELSEWHERE.contains(feature)));
-    // Without pools, only a restore reads scale sets, and it can do without them.
-    if (!actions.contains(SCALE_SETS + "write")) {
-      actions.remove(SCALE_SETS + "read");
-    }
     // A network in another group may have roles of its own, and may need no change.
     List<String> ofNetwork = actions.stream().filter(one -> one.startsWith(NETWORKS)).toList();
     if (networkGroups.stream().noneMatch(group::equalsIgnoreCase)) {

@@ -82,7 +82,7 @@ final class ExistingVpc {
         .map(attributes -> PartOutcome.ready(id, attributes));
   }
 
-  /** The first domain of the options. The policies of releases up to 0.5 do not allow this call. */
+  /** The first domain of the options. */
   private Uni<Optional<String>> domain(PartTry attempt, String options) {
     if (options.equals(NO_OPTIONS)) {
       return Uni.createFrom().item(Optional.empty());
@@ -105,7 +105,7 @@ final class ExistingVpc {
                     .findFirst())
         .onFailure(
             failure ->
-                Stream.of(Category.UNAUTHORIZED, Category.NOT_FOUND, Category.INVALID)
+                Stream.of(Category.NOT_FOUND, Category.INVALID)
                     .anyMatch(lasting -> CloudException.is(failure, lasting)))
         .recoverWithItem(Optional.empty());
   }

@@ -41,19 +41,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The questions of a check on AWS. */
 public final class AwsCheck implements CheckRules {
-  /**
-   * Policies for release 0.5 lack these. Without them, a machine has no name in the VPC's DHCP
-   * domain, and one with several interfaces keeps its security groups.
-   */
-  private static final Set<String> OPTIONAL_RIGHTS =
-      Set.of("ec2:DescribeDhcpOptions", "ec2:ModifyNetworkInterfaceAttribute");
-
   /** The caller's ARN. */
   public record Caller() implements Query<String> {}
 
@@ -113,13 +104,7 @@ public final class AwsCheck implements CheckRules {
             question,
             cluster.account(),
             new Denied(actions),
-            all -> {
-              Map<String, Boolean> denied = new TreeMap<>(all);
-              if (denied.keySet().removeAll(OPTIONAL_RIGHTS) && denied.isEmpty()) {
-                return question.passed(
-                    "IAM allows the required actions, but may deny these optional actions: "
-                        + Complaints.list(new TreeSet<>(all.keySet())));
-              }
+            denied -> {
               if (denied.isEmpty()) {
                 return question.passed(
                     ("IAM allows the %d required actions that were checked; actions that are limited to"
