@@ -88,7 +88,7 @@ public final class FakeApi implements AutoCloseable {
   /** The requests, as method and path, that get 403. */
   public volatile Predicate<String> forbidden = request -> false;
 
-  /** The gateway's routes "rollouts" and "upgrades". Without an entry, it is of release 0.7. */
+  /** The gateway's routes "rollouts" and "upgrades". One without an entry is forbidden. */
   public final Map<String, UnaryOperator<JsonNode>> routes = new ConcurrentHashMap<>();
 
   public volatile String gitVersion = "v1.35.0";
@@ -250,8 +250,8 @@ public final class FakeApi implements AutoCloseable {
         JsonNode body = JSON.readTree(exchange.getRequestBody());
         answer(
             exchange,
-            route == null ? 404 : 200,
-            route == null ? status("NotFound", "not found") : route.apply(body));
+            route == null ? 403 : 200,
+            route == null ? status("Forbidden", "forbidden") : route.apply(body));
       } else if (path.matches(".*/pods/[^/]+/log")) {
         answer(exchange, 200, logs.getOrDefault(path.replaceAll(".*/pods/|/log$", ""), ""));
       } else if (next != null) {

@@ -17,8 +17,9 @@ import io.clusterapi.topology.upgrade.UpgradeRequest;
 /** Gets the plan of an upgrade from the gateway. */
 public record UpgradeClient(ApiClient api) {
   /**
-   * Runs the gateway's code here if the gateway gives no plan. An older one lacks the route, and a
-   * host cluster's roles may not allow it.
+   * Runs the gateway's code here if the user's roles do not allow the route (403), or if the
+   * gateway does not plan such a cluster, because it is too large or has a foreign control plane
+   * (422).
    *
    * @throws UpgradeRejected when the upgrade is not allowed, or could not end
    */
@@ -32,7 +33,10 @@ public record UpgradeClient(ApiClient api) {
                   .formatted(CheckRequest.API_VERSION, MovingObjects.namespace(objects.cluster())),
               Mapper.valueToTree(request).put("cluster", name),
               "plan the upgrade of cluster " + name);
-    } catch (ApiFailure unserved) {
+    } catch (ApiFailure failure) {
+      if (failure.code() != 403 && failure.code() != 422) {
+        throw failure;
+      }
       return UpgradePlanning.plan(readFacts(objects), request);
     }
     UpgradeAnswer answer = Mapper.value(body, UpgradeAnswer.class);

@@ -3,7 +3,7 @@ package io.clusterapi.clusterctl.rollout;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.check.CheckRequest;
 import io.clusterapi.model.rollout.RolloutStates;
@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Gets the rollout states of a fleet from the gateway, and asks again only about what has changed.
- * It runs the gateway's code here once the gateway has given no answer. An older one lacks the
- * route, and a host cluster's roles may not allow it.
+ * It runs the gateway's code here if the user's roles do not allow the route.
  */
 public final class RolloutClient {
   private static final String PATH = "/apis/" + CheckRequest.API_VERSION + "/rollouts";
@@ -48,10 +47,8 @@ public final class RolloutClient {
       before.keySet().stream().filter(key -> !versions.containsKey(key)).forEach(stale::add);
     }
 
-    List<String> take(int most) {
-      List<String> keys = stale.stream().limit(most).toList();
-      keys.forEach(stale::remove);
-      return keys;
+    List<String> findStale(int most) {
+      return stale.stream().limit(most).toList();
     }
   }
 
@@ -62,7 +59,10 @@ public final class RolloutClient {
   public RolloutStates read(Fleet fleet) {
     try {
       return served ? ask(fleet) : compute(fleet);
-    } catch (Failure unserved) {
+    } catch (ApiFailure failure) {
+      if (failure.code() != 403) {
+        throw failure;
+      }
       served = false;
       return compute(fleet);
     }
@@ -80,12 +80,15 @@ public final class RolloutClient {
     clusters.note(fleet.clusters());
     policies.note(fleet.all(Fleet.POLICY));
     while (!clusters.stale.isEmpty() || !policies.stale.isEmpty()) {
-      List<String> policyKeys = policies.take(RolloutStates.MAX_NAMES);
-      List<String> clusterKeys = clusters.take(RolloutStates.MAX_NAMES - policyKeys.size());
+      List<String> policyKeys = policies.findStale(RolloutStates.MAX_NAMES);
+      List<String> clusterKeys = clusters.findStale(RolloutStates.MAX_NAMES - policyKeys.size());
       JsonNode request =
           Mapper.valueToTree(Map.of("clusters", clusterKeys, "policies", policyKeys));
       RolloutStates answer =
           Mapper.value(api.post(PATH, request, "read the rollouts"), RolloutStates.class);
+      // Only now, so that the next read repeats a question that has failed.
+      policyKeys.forEach(policies.stale::remove);
+      clusterKeys.forEach(clusters.stale::remove);
       Stream.concat(policyKeys.stream(), answer.policies().keySet().stream())
           .distinct()
           .forEach(key -> takePolicy(key, answer));

@@ -17,6 +17,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.rollout.PolicyState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -45,6 +46,7 @@ final class RolloutStatus implements Callable<Integer> {
   private final Terminal terminal;
   private List<String> shown = List.of();
   private FleetWaits waits;
+  private boolean failing;
 
   @Mixin private FleetOptions options;
 
@@ -125,10 +127,10 @@ final class RolloutStatus implements Callable<Integer> {
     long start = System.nanoTime();
     long unsettled = start;
     while (true) {
-      FleetStatus status = FleetStatus.of(rollouts.read(fleet), namespace, policy);
+      Optional<FleetStatus> status = poll(rollouts, fleet, namespace);
       long now = System.nanoTime();
-      if (!hasEnded(status)) {
-        show(status, fleet, false);
+      if (status.isEmpty() || !hasEnded(status.get())) {
+        status.ifPresent(current -> show(current, fleet, false));
         unsettled = now;
       }
       boolean late = timeout != null && now - start >= TimeUnit.SECONDS.toNanos(timeout);
@@ -142,6 +144,21 @@ final class RolloutStatus implements Callable<Integer> {
         unsettled = now;
       }
       Thread.sleep(REFRESH.toMillis());
+    }
+  }
+
+  /** Empty after a failure. A watch outlasts a gateway that is busy or restarts. */
+  private Optional<FleetStatus> poll(RolloutClient rollouts, Fleet fleet, String namespace) {
+    try {
+      FleetStatus status = FleetStatus.of(rollouts.read(fleet), namespace, policy);
+      failing = false;
+      return Optional.of(status);
+    } catch (Failure failure) {
+      if (!failing) {
+        terminal.warn("The status may be out of date: " + failure.getMessage());
+      }
+      failing = true;
+      return Optional.empty();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.command.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -47,12 +48,10 @@ class FleetCommandsTest extends CommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"current", "release 0.7", "forbidden by the host cluster"})
+  @ValueSource(strings = {"current", "forbidden by the host cluster"})
   void eachCommandTellsWhatItFoundOrDid(String gateway) {
-    if (!gateway.equals("release 0.7")) {
-      serveRollouts();
-      server.forbidden = request -> !gateway.equals("current") && request.endsWith("/rollouts");
-    }
+    serveRollouts();
+    server.forbidden = request -> !gateway.equals("current") && request.endsWith("/rollouts");
     StringBuilder all = new StringBuilder();
     for (String line :
         List.of(
@@ -295,6 +294,20 @@ class FleetCommandsTest extends CommandTest {
     assertThat(asked.stream().flatMap(request -> request.path("clusters").valueStream()))
         .map(JsonNode::asText)
         .containsExactly("team/web-9", "team/web-7", "team/web-8");
+  }
+
+  @Test
+  void anOutageOfTheGatewayIsReportedAndItsQuestionIsRepeated() {
+    serveRollouts();
+    ApiClient api = ApiClient.of(server.kubeconfig(folder));
+    RolloutClient client = new RolloutClient(api);
+    Fleet fleet = Fleet.read(api, "team", _ -> {});
+
+    server.unavailable = request -> request.endsWith("/rollouts");
+    assertThatThrownBy(() -> client.read(fleet)).hasMessageContaining("service unavailable");
+
+    server.unavailable = _ -> false;
+    assertThat(client.read(fleet).clusters()).hasSize(5);
   }
 
   /** Answers like the gateway, and returns the requests. */

@@ -109,6 +109,15 @@ class UpgradeClusterTest extends CommandTest {
   }
 
   @Test
+  void anOutageOfTheGatewayGivesNoPlan() {
+    given("a cluster at v1.33.4");
+    server.unavailable = request -> request.endsWith("/upgrades");
+
+    assertThat(run("upgrade", "cluster", "demo", "--to=v1.34.2", "--dry-run")).isOne();
+    assertThat(err.toString()).contains("could not plan the upgrade of cluster demo");
+  }
+
+  @Test
   void thePlanForAnUnknownVersionHasAWarning() {
     given("a cluster at v1.33.4");
     upgrade("--to v1.38.0 --dry-run");
