@@ -40,12 +40,12 @@ function showFinding({ urgency, reason, message, next, clusters }) {
 const showOthers = (count) => (count > 0 ? html`<p class="muted">Search to see the other ${count.toLocaleString("en")}.</p>` : nothing);
 
 /**
- * @param {{clusters: Row[], findings: Finding[]} | undefined} outdated missing from the report of an older gateway
+ * @param {{clusters: Row[], findings: Finding[]}} outdated
  * @param {string} search in lower case
  */
 export function outdatedCard(outdated, search) {
-  const rows = outdated?.clusters.filter(({ namespace, name }) => `${namespace}/${name}`.includes(search)) ?? [];
-  if (!outdated || rows.length === 0) return nothing;
+  const rows = outdated.clusters.filter(({ namespace, name }) => `${namespace}/${name}`.includes(search));
+  if (rows.length === 0) return nothing;
   // A finding's command is for its first cluster.
   const findings = outdated.findings
     .map((finding) => ({ ...finding, next: finding.clusters[0].includes(search) ? finding.next : undefined, clusters: finding.clusters.filter((name) => name.includes(search)) }))

@@ -83,8 +83,7 @@ public final class LoginApi {
     if (answer.code() == 404 || (answer.code() < 400 && !answer.body().has("url"))) {
       throw new Failure(
           server + " does not support clusterctl login.",
-          "Check the URL. The management plane must run release 0.8 or later, and capi.oidc.issuer"
-              + " must be set in its settings.");
+          "Check the URL, and that the management plane's settings have capi.oidc.issuer.");
     }
     return answer.require("read the login settings of " + server);
   }

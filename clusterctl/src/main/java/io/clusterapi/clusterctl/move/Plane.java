@@ -250,18 +250,7 @@ public final class Plane implements Store {
   private List<Finding> survey(Move move, List<MoveEntry> entries) {
     List<Finding> findings = new ArrayList<>();
     for (List<MoveEntry> page : Pages.of(entries, SURVEYED_AT_ONCE)) {
-      try {
-        findings.addAll(service(page.get(0).service()).survey(move.id(), page));
-      } catch (ApiFailure failure) {
-        if (failure.code() == 404) {
-          Refusal.ifAny(
-              List.of(
-                  at(page.get(0).service())
-                      + " does not support importing clusters from upstream Cluster API.\nUpgrade it with"
-                      + " clusterctl upgrade apply."));
-        }
-        throw failure;
-      }
+      findings.addAll(service(page.get(0).service()).survey(move.id(), page));
     }
     return findings;
   }

@@ -2,8 +2,6 @@ package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.clusterctl.ApiFailure;
-import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.archive.RemoteBackups;
@@ -16,7 +14,6 @@ import io.clusterapi.model.move.MoveParticipant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** A service behind the gateway of a management plane. */
 record RemoteService(ApiClient api, Owner service, Patience patience) implements MoveParticipant {
@@ -78,27 +75,7 @@ record RemoteService(ApiClient api, Owner service, Patience patience) implements
 
   @Override
   public BackupParticipant backups() {
-    return new RemoteBackups(
-        new RemoteBackups.Transport() {
-          @Override
-          public Optional<JsonNode> take(String step, Map<String, Object> arguments) {
-            try {
-              return Optional.of(RemoteService.this.take(step, arguments));
-            } catch (ApiFailure failure) {
-              if (failure.code() != 404) {
-                throw failure;
-              }
-              return Optional.empty();
-            }
-          }
-
-          @Override
-          public RuntimeException tooOld() {
-            return new Failure(
-                "%s at %s does not support backups.".formatted(service.service(), api.server()),
-                "Upgrade the management plane with clusterctl upgrade apply.");
-          }
-        });
+    return new RemoteBackups(this::take);
   }
 
   private JsonNode take(String step, Map<String, Object> arguments) {

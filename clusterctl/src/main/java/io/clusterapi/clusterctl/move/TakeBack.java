@@ -74,9 +74,7 @@ public final class TakeBack {
       } catch (Failure failure) {
         plane.finish(plane.advance(move, Move.Phase.ABORTED), List::of);
         throw new Failure(
-            failure.getMessage(),
-            "No cluster was taken back from the other management plane."
-                + " If this management plane runs release 0.7, use clusterctl restore --release instead.");
+            failure.getMessage(), "No cluster was taken back from the other management plane.");
       }
       move = plane.advance(move, Move.Phase.COMMITTED);
     }

@@ -143,7 +143,7 @@ final class ObjectReader {
       away.add(kind.owner().service());
       gaps.add(objectsOf(kind), failure.getMessage());
     } else if (code != 404) {
-      // A plane without the kind's provider, or one of an earlier release, answers 404.
+      // A plane without the kind's provider answers 404.
       gaps.add(kind.kind() + " objects", failure.getMessage());
     }
   }

@@ -11,8 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The objects for an answer. clusterctl computes the answer itself, so it also has one from a plane
- * of an earlier release.
+ * The objects from which clusterctl computes an answer.
  *
  * @param known objects of the cluster that the command has just read
  * @param complete the kinds of which {@code known} has all

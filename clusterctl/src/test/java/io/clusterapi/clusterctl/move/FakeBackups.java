@@ -73,7 +73,7 @@ final class FakeBackups implements BackupParticipant {
 
   @Override
   public List<ClusterSize> clustersAt(String moment, String namespace) {
-    // As release 0.6.
+    // The session then lists the whole namespace.
     return List.of();
   }
 
@@ -154,8 +154,8 @@ final class FakeBackups implements BackupParticipant {
   }
 
   @Override
-  public void resume(ClusterName cluster) {
+  public void resumeAll(List<ClusterName> clusters) {
     beforeChange.run();
-    held = held.stream().filter(one -> !one.cluster().equals(cluster)).toList();
+    held = held.stream().filter(one -> !clusters.contains(one.cluster())).toList();
   }
 }

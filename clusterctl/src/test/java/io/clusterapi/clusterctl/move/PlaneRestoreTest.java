@@ -246,7 +246,7 @@ class PlaneRestoreTest {
     providerFinds(new Difference(Difference.Type.GONE, "i-1"));
     restore();
     providerFinds();
-    target.services.get(Owner.CLUSTER).backups().resume(WEB);
+    target.services.get(Owner.CLUSTER).backups().resumeAll(List.of(WEB));
 
     assertThat(held().report()).isTrue();
     assertThat(printed).startsWith("Held: team/web", "  no differences remain");

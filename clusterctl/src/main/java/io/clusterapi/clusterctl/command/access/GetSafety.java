@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -127,23 +126,16 @@ final class GetSafety implements Callable<Integer> {
     };
   }
 
-  /** Empty for a user who may not see it and for an older plane, unless the user asked for it. */
+  /** Empty for a user who may not see it, unless the user asked for it. */
   private Optional<BackupStatus> readBackup(ApiClient api) {
-    String problem =
-        "This release of the management plane does not support scheduled backups."
-            + " Upgrade the management plane.";
     try {
       JsonNode status = api.read(BackupStatus.PATH, "read the status of backups");
-      if (status.has("phase")) {
-        return Optional.of(Mapper.value(status, BackupStatus.class));
-      }
+      return Optional.of(Mapper.value(status, BackupStatus.class));
     } catch (Failure failure) {
-      problem = failure.getMessage();
-      if (!(failure instanceof ApiFailure rejection
-          && Set.of(403, 404).contains(rejection.code()))) {
-        return Optional.of(BackupStatus.unread(problem));
-      }
+      boolean forbidden = failure instanceof ApiFailure rejection && rejection.code() == 403;
+      return forbidden && backupAge == null
+          ? Optional.empty()
+          : Optional.of(BackupStatus.unread(failure.getMessage()));
     }
-    return backupAge == null ? Optional.empty() : Optional.of(BackupStatus.unread(problem));
   }
 }

@@ -80,10 +80,6 @@ final class UserSessions {
     } catch (ApiFailure failure) {
       throw switch (failure.code()) {
         case 400 -> new Failure(failure.getMessage(), "");
-        case 404 ->
-            new Failure(
-                failure.getMessage(),
-                "This command requires a management plane of release 0.8 or later.");
         default -> failure;
       };
     }

@@ -96,10 +96,6 @@ public final class Republish implements Callable<Integer> {
           start ? "start republishing" : "read the progress of republishing");
     } catch (ApiFailure failure) {
       throw switch (failure.code()) {
-        case 404 ->
-            new Failure(
-                "This release of the management plane does not support republishing.",
-                "To upgrade the management plane, see clusterctl upgrade plan.");
         // The usual advice for this code is about manifests.
         case 409 -> new Failure(failure.getMessage(), "");
         default -> failure;

@@ -38,7 +38,7 @@ public class Announcements {
   private final Pool pool;
   private final String channel;
 
-  /** Release 0.4 does not listen here. It takes every text on the other channel for a revision. */
+  /** Changes of Secrets, apart from the revisions on the other channel. */
   private final String secretChannel;
 
   /** The processes ask each other here which peers they reach. */

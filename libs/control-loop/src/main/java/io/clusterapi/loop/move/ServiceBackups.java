@@ -254,11 +254,6 @@ class ServiceBackups implements BackupParticipant {
   }
 
   @Override
-  public void resume(ClusterName cluster) {
-    resumeAll(List.of(cluster));
-  }
-
-  @Override
   public void resumeAll(List<ClusterName> clusters) {
     if (fence.holdsAll()) {
       throw new MoveRefused(

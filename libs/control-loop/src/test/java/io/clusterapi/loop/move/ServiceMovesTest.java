@@ -187,7 +187,7 @@ class ServiceMovesTest {
     assertThatThrownBy(() -> moves.hold(move(Side.SOURCE)))
         .hasMessageContaining("release the cluster first");
 
-    moves.backups().resume(cluster);
+    moves.backups().resumeAll(List.of(cluster));
     await().until(() -> find("written").object().path("data").has("copied"));
     await().until(() -> operations.attempts(id).size() > tries);
   }

@@ -2,11 +2,9 @@ package io.clusterapi.model.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.model.Mapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -42,15 +40,6 @@ class BackupSafetyTest {
         .singleElement()
         .asString()
         .contains("same disk", "capi.backup.directory");
-  }
-
-  @Test
-  void theStatusOfRelease07IsRead() {
-    Map<String, Object> released =
-        Map.of("phase", "Active", "intervalSeconds", 21_600, "takenAt", TAKEN.toString());
-
-    assertThat(Mapper.value(Mapper.valueToTree(released), BackupStatus.class))
-        .isEqualTo(status(List.of(), false));
   }
 
   private SafetyReport report(BackupStatus status) {

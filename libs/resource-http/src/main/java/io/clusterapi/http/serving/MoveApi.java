@@ -162,7 +162,6 @@ public final class MoveApi {
       case "adopt" -> done(() -> backups.adopt(id.get(), required(given.adoption(), "adoption")));
       case "keepheld" -> done(() -> backups.keepHeld(id.get(), required(given.held(), "held")));
       case "held" -> backups.held();
-      case "resume" -> done(() -> backups.resume(required(given.cluster(), "cluster")));
       case "resumeall" ->
           done(
               () ->

@@ -74,12 +74,7 @@ public final class BackupSession implements AutoCloseable {
           if (entries > limit) {
             return contents();
           }
-          // An older process may have taken over, and listed the whole namespace.
-          Set<String> wanted = Set.copyOf(batch);
-          add(
-              service(owner).listAt(moment, namespace, batch).stream()
-                  .filter(entry -> wanted.isEmpty() || wanted.contains(entry.cluster()))
-                  .toList());
+          add(service(owner).listAt(moment, namespace, batch));
         }
       }
     }

@@ -8,7 +8,6 @@ import io.clusterapi.model.move.CloudSearch;
 import io.clusterapi.model.move.ClusterComparison;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.DeletedObject;
-import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.HeldCluster;
 import io.clusterapi.model.move.HostAdoption;
 import io.clusterapi.model.move.MoveEntry;
@@ -16,17 +15,13 @@ import io.clusterapi.model.move.MoveItem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The steps of backups in a service of another process. */
 public record RemoteBackups(Transport transport) implements BackupParticipant {
   /** Sends steps to one service. */
   public interface Transport {
-    /** The step's result; empty if the service is too old to know the step. */
-    Optional<JsonNode> take(String step, Map<String, Object> arguments);
-
-    /** The failure for a service that lacks a required step. */
-    RuntimeException tooOld();
+    /** The step's result. */
+    JsonNode take(String step, Map<String, Object> arguments);
   }
 
   @Override
@@ -51,10 +46,7 @@ public record RemoteBackups(Transport transport) implements BackupParticipant {
 
   @Override
   public List<ClusterSize> clustersAt(String moment, String namespace) {
-    return transport
-        .take("clustersat", Map.of("id", moment, "namespace", namespace))
-        .map(sizes -> List.of(Mapper.value(sizes, ClusterSize[].class)))
-        .orElse(List.of());
+    return list("clustersat", Map.of("id", moment, "namespace", namespace), ClusterSize[].class);
   }
 
   @Override
@@ -130,28 +122,13 @@ public record RemoteBackups(Transport transport) implements BackupParticipant {
 
   @Override
   public Optional<ClusterComparison> settle(String id, ClusterName cluster) {
-    Optional<JsonNode> answer = transport.take("settle", Map.of("id", id, "cluster", cluster));
-    if (answer.isEmpty()) {
-      String text =
-          "this version of cluster-svc is too old to apply the topology of a cluster that is on"
-              + " hold after a restore";
-      return Optional.of(
-          ClusterComparison.of(List.of(new Difference(Difference.Type.UNCHECKED, text))));
-    }
-    return Stream.of(Mapper.value(answer.get(), ClusterComparison[].class)).findFirst();
-  }
-
-  @Override
-  public void resume(ClusterName cluster) {
-    take("resume", Map.of("cluster", cluster));
+    return first("settle", Map.of("id", id, "cluster", cluster), ClusterComparison[].class);
   }
 
   @Override
   public void resumeAll(List<ClusterName> clusters) {
     List<String> names = clusters.stream().map(ClusterName::toString).toList();
-    if (transport.take("resumeall", Map.of("clusters", names)).isEmpty()) {
-      clusters.forEach(this::resume);
-    }
+    take("resumeall", Map.of("clusters", names));
   }
 
   private <T> Optional<T> first(String step, Map<String, Object> arguments, Class<T[]> type) {
@@ -163,6 +140,6 @@ public record RemoteBackups(Transport transport) implements BackupParticipant {
   }
 
   private JsonNode take(String step, Map<String, Object> arguments) {
-    return transport.take(step, arguments).orElseThrow(transport::tooOld);
+    return transport.take(step, arguments);
   }
 }

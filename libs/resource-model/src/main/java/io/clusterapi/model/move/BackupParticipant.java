@@ -25,11 +25,11 @@ public interface BackupParticipant {
    */
   record ClusterSize(String cluster, int entries) {}
 
-  /** The clusters of a namespace, for listing it in batches. Release 0.6 and older name none. */
+  /** The clusters of a namespace, for listing it in batches. */
   List<ClusterSize> clustersAt(String moment, String namespace);
 
   /**
-   * @param clusters empty for all. Release 0.6 and older always list all.
+   * @param clusters empty for all
    */
   List<MoveEntry> listAt(String moment, String namespace, List<String> clusters);
 
@@ -85,11 +85,6 @@ public interface BackupParticipant {
    */
   Optional<ClusterComparison> settle(String id, ClusterName cluster);
 
-  /** Lets the service work on a held cluster. */
-  void resume(ClusterName cluster);
-
-  /** The same for several clusters. */
-  default void resumeAll(List<ClusterName> clusters) {
-    clusters.forEach(this::resume);
-  }
+  /** Lets the service work on held clusters. */
+  void resumeAll(List<ClusterName> clusters);
 }

@@ -41,9 +41,8 @@ public record BackupStatus(
     Active
   }
 
-  /** Release 0.7 sends no list. */
   public BackupStatus {
-    unsavedKeys = unsavedKeys == null ? List.of() : List.copyOf(unsavedKeys);
+    unsavedKeys = List.copyOf(unsavedKeys);
   }
 
   public static BackupStatus unread(String problem) {

@@ -60,8 +60,7 @@ final class IdleSafeguards {
               Verdict.Unknown,
               "NotCounted",
               "This object's status does not yet show which Clusters it selects."
-                  + " The status normally appears shortly, but a management plane older than release 0.5"
-                  + " never reports it.",
+                  + " The status normally appears shortly.",
               "kubectl get %s %s -n %s"
                   .formatted(kind.singular(), name(safeguard), namespace(safeguard))));
     }

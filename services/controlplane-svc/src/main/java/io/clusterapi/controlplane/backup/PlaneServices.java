@@ -134,7 +134,8 @@ class PlaneServices implements BackupJob.Plane {
 
   private boolean answers(Owner owner) {
     try {
-      return new Steps(owner).take("state", Map.of("id", "")).isPresent();
+      new Steps(owner).take("state", Map.of("id", ""));
+      return true;
     } catch (BackupFailure away) {
       return false;
     }
@@ -152,21 +153,12 @@ class PlaneServices implements BackupJob.Plane {
     }
 
     @Override
-    public Optional<JsonNode> take(String step, Map<String, Object> arguments) {
+    public JsonNode take(String step, Map<String, Object> arguments) {
       ServiceClient.Reply reply = send(step, Mapper.toBytes(Mapper.valueToTree(arguments)));
-      if (reply.code() == 404) {
-        return Optional.empty();
-      }
       if (!reply.ok()) {
         throw failure(reply.body().path("message").asText("it returned HTTP " + reply.code()));
       }
-      return Optional.of(reply.body().path("result"));
-    }
-
-    @Override
-    public RuntimeException tooOld() {
-      return failure(
-          "the service runs a release that does not support backups. Upgrade the service");
+      return reply.body().path("result");
     }
 
     private ServiceClient.Reply send(String step, byte[] body) {

@@ -12,7 +12,6 @@ import io.clusterapi.model.move.MoveItem;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,7 +60,7 @@ final class GeneratedPlane implements BackupJob.Plane, RemoteBackups.Transport {
   }
 
   @Override
-  public Optional<JsonNode> take(String step, Map<String, Object> arguments) {
+  public JsonNode take(String step, Map<String, Object> arguments) {
     Object result =
         switch (step) {
           case "openmoment" -> ++openMoments;
@@ -85,7 +84,7 @@ final class GeneratedPlane implements BackupJob.Plane, RemoteBackups.Transport {
                       .toList();
           default -> List.of();
         };
-    return Optional.of(Mapper.json().valueToTree(result));
+    return Mapper.json().valueToTree(result);
   }
 
   private static Stream<MoveEntry> entries(String cluster) {
@@ -104,10 +103,5 @@ final class GeneratedPlane implements BackupJob.Plane, RemoteBackups.Transport {
                     1_000,
                     false,
                     false));
-  }
-
-  @Override
-  public RuntimeException tooOld() {
-    return new IllegalStateException();
   }
 }

@@ -142,11 +142,9 @@ public class PlaneProbes {
       return "it does not answer" + detail(cause.getMessage(), plane);
     }
     Reply reply = call.result();
-    return reply.code() == 404
-        ? "the service runs a version that does not support diagnostics"
-        : "it answers with HTTP status "
-            + reply.code()
-            + detail(reply.body().path("message").asText(), plane);
+    return "it answers with HTTP status "
+        + reply.code()
+        + detail(reply.body().path("message").asText(), plane);
   }
 
   private static String detail(String text, boolean plane) {
