@@ -5,7 +5,6 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.command.stack.BootstrapOptions;
 import io.clusterapi.clusterctl.progress.ClusterFollower;
-import io.clusterapi.clusterctl.progress.StatusConditions;
 import io.clusterapi.clusterctl.tree.ClusterObjects;
 import io.clusterapi.embedded.StartException;
 import io.clusterapi.local.AddonDefaults;
@@ -16,7 +15,6 @@ import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.ClusterKubeconfig;
 import io.clusterapi.local.image.ImageBuild;
-import io.clusterapi.local.terminal.ShellWord;
 import io.clusterapi.local.terminal.Terminal;
 import io.clusterapi.model.LeftVersions;
 import io.clusterapi.model.infrastructure.docker.descriptor.DockerDescriptor;
@@ -52,6 +50,7 @@ public final class Bootstrap {
   private final CloudAccess access;
   private final Optional<ContainerNodes> containers;
   private final Installer installer;
+  private final BootstrapMessages messages;
   private Options stack;
   private Progress progress;
   private ApiClient temporary;
@@ -74,6 +73,7 @@ public final class Bootstrap {
     this.stack = simulated ? stack : stack.withRealClouds();
     this.folder = BootstrapFolder.of(stack.state(), manifest.namespace(), manifest.name());
     this.plane = new TemporaryPlane(folder.plane());
+    this.messages = new BootstrapMessages(manifest, folder, simulated, terminal);
     this.clusterctl = new ClusterctlCalls(environment);
     Set<String> providers = new TreeSet<>(manifest.infrastructures());
     providers.addAll(asked.infrastructures);
@@ -117,30 +117,18 @@ public final class Bootstrap {
     containers.ifPresent(ContainerNodes::requireEngine);
     try (StackRecords.Lock lock = folder.lock()) {
       load();
-      announce();
+      messages.announce(access);
       startCloud();
       try (StepView view = new StepView(terminal, Clock.systemUTC())) {
         for (Step step : Step.values()) {
           take(step, view);
         }
       } catch (Failure failure) {
-        throw new Failure(failure.text(), advice());
+        throw new Failure(
+            failure.text(), messages.advise(progress.step(), needs(Step.START), plane));
       }
     }
-    terminal.line("");
-    terminal.line("Cluster %s manages itself. Keep its kubeconfig safe:".formatted(manifest.id()));
-    terminal.line("  export KUBECONFIG=" + shown(folder.kubeconfig()));
-    KubeconfigExpiry.advice(folder.kubeconfig(), manifest.namespace(), manifest.name())
-        .forEach(terminal::line);
-    if (containers.isPresent()) {
-      terminal.line(
-          "Also keep %s, which contains the images that new workers need."
-              .formatted(shown(folder.images())));
-    }
-    if (simulated) {
-      terminal.line(
-          "The cloud simulator that hosts the cluster is still running. To stop the simulator, run ./capi down.");
-    }
+    messages.conclude();
   }
 
   /** Deletes the unfinished cluster, then the temporary plane. */
@@ -190,25 +178,9 @@ public final class Bootstrap {
               + " exist in the cloud.",
           "Restore the temporary management plane's data, or delete the cluster's cloud resources"
               + " manually and remove "
-              + shown(folder.root()));
+              + BootstrapMessages.shown(folder.root()));
     }
     store(progress);
-  }
-
-  private void announce() {
-    terminal.line(
-        "Management cluster %s on %s (%s)"
-            .formatted(
-                manifest.id(),
-                String.join(", ", manifest.infrastructures()),
-                simulated ? "simulated" : "real"));
-    if (manifest.infrastructures().contains("aws") && access.credentials("aws").isEmpty()) {
-      terminal.paragraph(
-          "Warning: the environment has no long-term AWS access keys to copy to the new management plane."
-              + " To access AWS, the new management plane needs a static identity, or worker nodes whose"
-              + " IAM role can manage clusters.",
-          0);
-    }
   }
 
   private void startCloud() {
@@ -284,11 +256,14 @@ public final class Bootstrap {
       folder.writeImages(draft -> buildImages(draft, out));
     }
     Tries.repeat(() -> bundle.apply(temporary, line -> {}), out);
-    store(
-        progress.withUid(
-            uid(
-                follow(temporary)
-                    .until(objects -> pending(objects).or(this::findPendingChart), out))));
+    ClusterObjects ready =
+        follow(temporary)
+            .until(
+                objects ->
+                    Readiness.findPending(objects)
+                        .or(() -> Readiness.findPendingChart(temporary, manifest.namespace())),
+                out);
+    store(progress.withUid(uid(ready)));
     folder.writeKubeconfig(
         ClusterKubeconfig.text(
             temporary,
@@ -296,22 +271,6 @@ public final class Bootstrap {
             manifest.namespace(),
             manifest.name(),
             simulated ? Optional.of(stack.simulatedDns()) : Optional.empty()));
-  }
-
-  /** The plane's servers need the storage driver, which a ready Node does not prove. */
-  private Optional<String> findPendingChart() {
-    return temporary
-        .list(LeftVersions.HELM_VERSION, "HelmChartProxy", manifest.namespace())
-        .items()
-        .stream()
-        .filter(chart -> !StatusConditions.isTrue(chart, "Ready"))
-        .findFirst()
-        .map(
-            chart ->
-                "HelmChartProxy %s: %s"
-                    .formatted(
-                        MachineGroup.nameOf(chart),
-                        chart.at("/status/conditions/0/message").asText("not ready")));
   }
 
   /** The charts move with the cluster, so the new plane needs the same sources. */
@@ -337,23 +296,6 @@ public final class Bootstrap {
       new ImageBuild(stack.project(), target, version, out)
           .run(ImageBuild.Request.ofThisMachine(names));
     }
-  }
-
-  private static Optional<String> pending(ClusterObjects objects) {
-    List<MachineGroup> groups = MachineGroup.of(objects);
-    if (objects.available()
-        && groups.size() > 1
-        && groups.stream().allMatch(MachineGroup::isComplete)) {
-      return Optional.empty();
-    }
-    if (!StatusConditions.isTrue(objects.cluster(), "InfrastructureReady")) {
-      return Optional.of("waiting for the infrastructure");
-    }
-    return Optional.of(
-        "%d of %d Machines ready"
-            .formatted(
-                groups.stream().mapToInt(group -> group.ready().size()).sum(),
-                groups.stream().mapToInt(MachineGroup::replicas).sum()));
   }
 
   private void handOver(Consumer<String> out) {
@@ -383,7 +325,7 @@ public final class Bootstrap {
     plane.stop();
     ClusterFollower cluster = follow(permanent(out));
     if (progress.scaling() == null) {
-      ClusterObjects objects = cluster.until(Bootstrap::pending, out);
+      ClusterObjects objects = cluster.until(Readiness::findPending, out);
       if (asked.skipScaling) {
         return;
       }
@@ -398,7 +340,7 @@ public final class Bootstrap {
   }
 
   private void remove(Consumer<String> out) {
-    if (!uid(follow(permanent(out)).until(Bootstrap::pending, out)).equals(progress.uid())) {
+    if (!uid(follow(permanent(out)).until(Readiness::findPending, out)).equals(progress.uid())) {
       throw new Failure(
           "Cluster "
               + manifest.id()
@@ -421,7 +363,8 @@ public final class Bootstrap {
       } catch (Failure notYet) {
         if (Instant.now().isAfter(end)) {
           throw new Failure(
-              notYet.getMessage(), "If the cluster was deleted, remove " + shown(folder.root()));
+              notYet.getMessage(),
+              "If the cluster was deleted, remove " + BootstrapMessages.shown(folder.root()));
         }
         if (first) {
           out.accept("waiting for the new management plane at " + api.server());
@@ -473,24 +416,6 @@ public final class Bootstrap {
         .toList();
   }
 
-  private String advice() {
-    if (progress.step() == Step.START) {
-      return "Nothing was created in the cloud.";
-    }
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "Run the same bootstrap command again to resume"
-            + (needs(Step.START) ? ", or add --abort to delete the cluster." : "."));
-    if (plane.runs()) {
-      lines.add(
-          "Temporary management plane: --kubeconfig " + shown(folder.plane().adminKubeconfig()));
-    }
-    if (Files.exists(folder.kubeconfig())) {
-      lines.add("New cluster: --kubeconfig " + shown(folder.kubeconfig()));
-    }
-    return String.join("\n", lines);
-  }
-
   private ClusterFollower follow(ApiClient api) {
     return new ClusterFollower(api, manifest.namespace(), manifest.name(), patience);
   }
@@ -502,10 +427,5 @@ public final class Bootstrap {
 
   private static String uid(ClusterObjects objects) {
     return objects.cluster().at("/metadata/uid").asText();
-  }
-
-  private static String shown(Path file) {
-    Path here = Path.of("").toAbsolutePath();
-    return ShellWord.of(file.startsWith(here) ? here.relativize(file) : file);
   }
 }

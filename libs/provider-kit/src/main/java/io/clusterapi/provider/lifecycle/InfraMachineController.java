@@ -1,10 +1,6 @@
 package io.clusterapi.provider.lifecycle;
 
 import io.clusterapi.events.ClusterDesired;
-import io.clusterapi.events.ClusterObserved;
-import io.clusterapi.events.MachineDesired;
-import io.clusterapi.events.MachineObserved;
-import io.clusterapi.events.ResourceChanged;
 import io.clusterapi.loop.plan.ClusterEssentials;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
@@ -12,7 +8,6 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Index;
 import io.clusterapi.loop.plan.InheritedMetadata;
 import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.model.Groups;
 import io.clusterapi.model.check.Diagnosis;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.boot.BootWatch;
@@ -27,14 +22,9 @@ import io.clusterapi.provider.part.PartPlan;
 import io.clusterapi.provider.part.PartSituation;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
-import io.clusterapi.provider.part.RevisedRemovals;
-import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.apache.avro.specific.SpecificRecord;
 
 /**
  * Manages one host: waits for its Machine, the cluster's infrastructure and the bootstrap data,
@@ -57,9 +47,7 @@ public abstract class InfraMachineController<
 
   private final MachineCloning<M, T> cloning;
 
-  /** By its UID, and by the name of its Machine. */
-  private final Index<M, String> hosts;
-
+  private final AffectedHosts<M> affected;
   private final Index<M, String> byProviderId;
   private final MachineImages<M, C> images;
 
@@ -67,10 +55,7 @@ public abstract class InfraMachineController<
     this.cloning = cloning;
     this.images = new MachineImages<>(this, cloning.machineType());
     this.byProviderId = Index.of(cloning.machineType(), InfraContract::providerId);
-    this.hosts =
-        Index.ofMany(
-            cloning.machineType(),
-            host -> Arrays.asList(host.getMetadata().getUid(), machineOf(host)));
+    this.affected = new AffectedHosts<>(cloning.machineType());
   }
 
   final MachineCloning<M, T> cloning() {
@@ -231,7 +216,7 @@ public abstract class InfraMachineController<
       return plan.build();
     }
     if (Marks.deleting(object)) {
-      return remove(object, snapshot, plan);
+      return new HostRemoval<>(this).plan(object, snapshot, plan);
     }
     if (!cloning.complete(object) && !fillIn(object, snapshot, plan)) {
       return plan.build();
@@ -383,54 +368,6 @@ public abstract class InfraMachineController<
     return new HostContext<>(cluster, parts, request, snapshot.cluster());
   }
 
-  private ResourcePlan<M> remove(M object, ClusterSnapshot snapshot, ResourcePlan.Builder<M> plan) {
-    if (!Marks.hasFinalizer(object, finalizer())) {
-      return plan.build();
-    }
-    Parts remembered = snapshot.memory(object, Parts.class).orElse(Parts.NONE);
-    Optional<C> infrastructure = infrastructure(snapshot);
-    if (infrastructure.isEmpty() && !remembered.empty()) {
-      reportWaiting(
-          object,
-          WAITING_FOR_CLUSTER_INFRASTRUCTURE,
-          "The instance cannot be deleted, because the infrastructure cluster object that"
-              + " specifies its account and region does not exist: create that object again",
-          snapshot);
-      return plan.build();
-    }
-    if (infrastructure.isPresent() && remembered.removable()) {
-      Optional<String> denial = denial(infrastructure.get(), remembered, snapshot);
-      if (denial.isPresent()) {
-        reportWaiting(object, NOT_PERMITTED, denial.get(), snapshot);
-        return plan.build();
-      }
-      RevisedRemovals revised =
-          RevisedRemovals.of(
-              remembered,
-              snapshot.operations(object.getMetadata().getUid()),
-              part -> removalParameters(object, part));
-      plan.effects(revised.effects());
-      PartPlan parts =
-          graph(object, account(object, infrastructure.get(), snapshot), revised.parts(), snapshot)
-              .remove();
-      plan.effects(parts.effects());
-      parts.wakeAt().ifPresent(plan::wakeAt);
-      reportRemoval(object, parts, snapshot);
-      if (!parts.parts().empty()) {
-        return plan.effect(new Effect.Remember(object, parts.parts())).build();
-      }
-    }
-    plan.effect(new Effect.Remember(object, null));
-    if (!release(object, snapshot, plan)) {
-      return plan.build();
-    }
-    Marks.removeFinalizer(object, finalizer());
-    plan.because(
-        Note.of(
-            LifecycleReason.FinalizerRemoved, "This object has no resources left in the cloud"));
-    return plan.build();
-  }
-
   // The template was applied after the request, or never.
   private boolean fillIn(M object, ClusterSnapshot snapshot, ResourcePlan.Builder<M> plan) {
     String name = Marks.annotation(object, Marks.CLONED_FROM_NAME).orElse("");
@@ -460,23 +397,19 @@ public abstract class InfraMachineController<
         .or(() -> snapshot.all(clusterType()).stream().findFirst());
   }
 
-  private PartGraph graph(M object, Account account, Parts remembered, ClusterSnapshot snapshot) {
+  final PartGraph graph(M object, Account account, Parts remembered, ClusterSnapshot snapshot) {
     return new PartGraph(
         PartSituation.of(PartOwner.of(object, snapshot.cluster()), account, remembered, snapshot));
   }
 
   @Override
   public boolean isAffectedBy(M object, Object change) {
-    return findKeys(change)
-        .map(
-            keys ->
-                keys.contains(object.getMetadata().getUid()) || keys.contains(machineOf(object)))
-        .orElse(true);
+    return affected.includes(object, change);
   }
 
   @Override
   public Optional<Index.Selection<M, ?>> findCandidates(Object change) {
-    return findKeys(change).map(hosts::select);
+    return affected.select(change);
   }
 
   @Override
@@ -484,41 +417,5 @@ public abstract class InfraMachineController<
     return other instanceof ClusterDesired cluster
         ? List.of(ClusterEssentials.of(cluster), MachineImages.pinOf(cluster))
         : ClusterEssentials.of(other);
-  }
-
-  /** The keys of the hosts that a change concerns; empty if it concerns all. */
-  private Optional<List<String>> findKeys(Object change) {
-    if (change instanceof Sighting sighting) {
-      return Optional.of(List.of(sighting.ownerUid()));
-    }
-    if (change instanceof MachineDesired desired) {
-      return Optional.of(List.of(desired.getMeta().getName()));
-    }
-    if (change instanceof MachineObserved observed) {
-      return Optional.of(List.of(observed.getMeta().getName()));
-    }
-    if (change instanceof Gone gone && gone.kind().equals("Machine")) {
-      return Optional.of(List.of(gone.name()));
-    }
-    boolean ofAll =
-        change instanceof SpecificRecord
-            ? change instanceof ClusterDesired
-                || change instanceof ClusterObserved
-                || change instanceof ResourceChanged
-            : !type().isInstance(change) && !isOfOtherWorkers(change);
-    return ofAll ? Optional.empty() : Optional.of(List.of());
-  }
-
-  /** A pool, the machine of a pool, or a bootstrap configuration. */
-  private static boolean isOfOtherWorkers(Object change) {
-    return change instanceof HasMetadata object
-        && (object.getKind().contains("MachinePool")
-            || object.getApiVersion().startsWith(Groups.BOOTSTRAP + "/"));
-  }
-
-  private static String machineOf(HasMetadata host) {
-    return Marks.owner(host, "Machine")
-        .map(OwnerReference::getName)
-        .orElse(host.getMetadata().getName());
   }
 }

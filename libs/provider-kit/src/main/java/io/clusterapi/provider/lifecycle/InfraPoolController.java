@@ -4,24 +4,18 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.DeletionStage;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.events.MachineObserved;
-import io.clusterapi.events.MachinePoolDesired;
 import io.clusterapi.events.PoolInstance;
 import io.clusterapi.events.PoolInstancesDesired;
 import io.clusterapi.events.PoolInstancesObserved;
-import io.clusterapi.events.PoolLaunch;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
-import io.clusterapi.loop.plan.DeletionProtection;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.PlanningScope;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.check.Diagnosis;
-import io.clusterapi.model.rollout.BootedImage;
 import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.model.rollout.PoolTerms;
-import io.clusterapi.model.rollout.ReplacingFields;
-import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.image.ImageChoice;
 import io.clusterapi.provider.image.ImageQuery;
@@ -36,8 +30,6 @@ import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -222,8 +214,9 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     if (Marks.paused(object, snapshot.view(ClusterDesired.class))) {
       return scope.build();
     }
-    if (Marks.deleting(object) && !holdDeletion(scope)) {
-      remove(scope);
+    PoolRemoval<P, C> removal = new PoolRemoval<>(this);
+    if (Marks.deleting(object) && !removal.hold(scope)) {
+      removal.remove(scope);
     } else {
       request(object, snapshot)
           .ifPresent(
@@ -240,26 +233,11 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                   Optional<Obstacle> obstacle = build(scope, request);
                   FailedCreation.mark(
                       object, new PoolCreation<>(this).findNotCreated(scope, obstacle));
-                  show(scope, obstacle);
+                  new PoolPublishing<>(this).show(scope, obstacle);
                 }
               });
     }
     return scope.build();
-  }
-
-  /** While the deletion waits, the group is maintained, and the deletion can be canceled. */
-  private boolean holdDeletion(PlanningScope<P, Parts> scope) {
-    P object = scope.object();
-    Optional<String> user =
-        request(object, scope.snapshot())
-            .filter(request -> !request.getDiscarded() && Marks.hasFinalizer(object, finalizer()))
-            .filter(
-                any ->
-                    isIndispensable(object, scope.memory(), scope.snapshot())
-                        || DeletionProtection.findHold(object, scope.snapshot()).isPresent())
-            .map(request -> OWNER + " " + request.getMeta().getName());
-    UsageMarks.setWaiting(object.getMetadata(), user);
-    return user.isPresent();
   }
 
   private Optional<Obstacle> build(PlanningScope<P, Parts> scope, PoolInstancesDesired request) {
@@ -359,139 +337,24 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
                             "Provisioning", "The pool's instance group is being created", false)));
   }
 
-  private void remove(PlanningScope<P, Parts> scope) {
-    P object = scope.object();
-    if (!Marks.hasFinalizer(object, finalizer())) {
-      return;
-    }
-    Optional<Parts> removable = findRemovable(object, scope.memory(), scope.snapshot());
-    if (removable.isEmpty()) {
-      String why =
-          "The pool cannot be deleted until the cloud has created the cluster, because the request"
-              + " to create the cluster may include this pool";
-      show(scope, Optional.of(new Obstacle("Deleting", why, false)));
-      scope.wakeAfter(Duration.ofSeconds(10));
-      return;
-    }
-    scope.remember(removable.get());
-    Optional<C> cluster = infrastructure(scope.snapshot());
-    if (cluster.isEmpty() && !scope.memory().empty()) {
-      show(
-          scope,
-          Optional.of(
-              new Obstacle(
-                  InfraMachineController.WAITING_FOR_CLUSTER_INFRASTRUCTURE,
-                  "This pool cannot be deleted, because the infrastructure cluster object that specifies"
-                      + " its cloud account and region does not exist. Create that object again",
-                  true)));
-      return;
-    }
-    if (cluster.isPresent() && scope.memory().removable()) {
-      Optional<String> denial = denial(cluster.get(), scope.memory(), scope.snapshot());
-      if (denial.isPresent()) {
-        show(
-            scope,
-            Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, denial.get(), true)));
-        return;
-      }
-      PartPlan plan = graph(scope, cluster.get()).remove();
-      carryOut(plan, scope);
-      if (!plan.parts().empty()) {
-        show(
-            scope,
-            Optional.of(new Obstacle("Deleting", plan.blockers(), !plan.blockers().isEmpty())));
-        return;
-      }
-    }
-    scope.remember(Parts.NONE);
-    Marks.removeFinalizer(object, finalizer());
-    scope.because(
-        Note.of(
-            LifecycleReason.FinalizerRemoved, "This object has no resources left in the cloud"));
-  }
-
-  private void carryOut(PartPlan plan, PlanningScope<?, Parts> scope) {
+  final void carryOut(PartPlan plan, PlanningScope<?, Parts> scope) {
     scope.remember(
         plan.parts().with(prune(plan.parts()).parts()).withSettings(scope.memory().settings()));
     plan.effects().forEach(scope::effect);
     plan.wakeAt().ifPresent(scope::wakeAt);
   }
 
-  private void show(PlanningScope<P, Parts> scope, Optional<Obstacle> obstacle) {
-    report(scope.object(), scope.memory(), obstacle, scope.now());
-    publish(scope, obstacle);
-  }
-
-  private void publish(PlanningScope<P, Parts> scope, Optional<Obstacle> obstacle) {
-    P object = scope.object();
-    Optional<OwnerReference> owner = Marks.owner(object, OWNER);
-    if (owner.isEmpty()) {
-      return;
-    }
-    PoolReport report = new PoolReport(object, owner.get(), scope.snapshot().cluster());
-    request(object, scope.snapshot())
-        .filter(request -> request.getMeta().getAnnotations().containsKey(PoolSettings.RELEASED))
-        .ifPresent(request -> report.annotate(PoolSettings.ANNOTATION, settings(scope, request)));
-    terms(object, scope.memory(), scope.snapshot())
-        .ifPresent(terms -> report.annotate(PoolTerms.ANNOTATION, terms));
-    findImage(scope)
-        .flatMap(PoolImageUse::findFollowed)
-        .ifPresent(pin -> report.annotate(BootedImage.POOL_ANNOTATION, pin));
-    Limits limits =
-        limits(
-            object,
-            scope
-                .snapshot()
-                .view(MachinePoolDesired.class, OWNER, owner.get().getName())
-                .map(MachinePoolDesired::getReplicas)
-                .orElse(0));
-    Optional<Group> group =
-        group(permitted(scope), request(object, scope.snapshot()), scope.memory());
-    scope.effect(report.publish(group, limits, obstacle));
-  }
-
-  private Optional<PoolImageUse> findImage(PlanningScope<P, Parts> scope) {
+  final Optional<PoolImageUse> findImage(PlanningScope<P, Parts> scope) {
     return PoolImageUse.find(this, scope.object(), scope.memory(), scope.snapshot());
   }
 
-  private P permitted(PlanningScope<P, Parts> scope) {
+  final P permitted(PlanningScope<P, Parts> scope) {
     return HeldSettings.apply(scope.object(), type(), scope.memory());
   }
 
   final PoolContext<C> context(C cluster, PoolInstancesDesired request, ClusterSnapshot snapshot) {
     return new PoolContext<>(
         cluster, snapshot.memory(cluster, Parts.class).orElse(Parts.NONE), request, snapshot);
-  }
-
-  private PoolSettings settings(PlanningScope<P, Parts> scope, PoolInstancesDesired request) {
-    Parts parts = scope.memory();
-    PoolLaunch launch = request.getLaunch();
-    boolean atRest =
-        launch != null
-            && !awaitsData(request, scope.snapshot())
-            && findImage(scope).filter(image -> image.use().choose().waits()).isEmpty()
-            && parts.parts().values().stream()
-                .allMatch(
-                    part ->
-                        part.operation() == null
-                            && part.failures() == 0
-                            && (part.ready() || !part.exists()));
-    boolean kept =
-        !ReplacingFields.fingerprint(permitted(scope))
-            .equals(ReplacingFields.fingerprint(scope.object()));
-    return new PoolSettings(
-        ReplacingFields.fingerprint(parts.asMarked(scope.object())),
-        atRest ? PoolSettings.launchOf(launch.getVersion(), launch.getBootstrapRevision()) : null,
-        kept
-            || (launch != null
-                && infrastructure(scope.snapshot())
-                    .filter(
-                        cluster ->
-                            holdsUpdate(
-                                parts.asMarked(scope.object()),
-                                context(cluster, request, scope.snapshot()),
-                                parts))
-                    .isPresent()));
   }
 
   static Optional<PoolInstancesDesired> request(HasMetadata object, ClusterSnapshot snapshot) {
@@ -526,7 +389,7 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
         .or(() -> snapshot.all(clusterType()).stream().findFirst());
   }
 
-  private PartGraph graph(PlanningScope<P, Parts> scope, C cluster) {
+  final PartGraph graph(PlanningScope<P, Parts> scope, C cluster) {
     ClusterSnapshot snapshot = scope.snapshot();
     return new PartGraph(
         PartSituation.of(

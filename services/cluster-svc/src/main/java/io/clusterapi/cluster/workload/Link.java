@@ -17,13 +17,11 @@ import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.Timers;
 import io.clusterapi.workload.api.WorkloadException;
-import io.clusterapi.workload.node.NodeObservation;
 import io.clusterapi.workload.node.NodeWatch;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import org.jboss.logging.Logger;
@@ -45,12 +43,6 @@ final class Link {
   /** How long the stored state counts after a restart while the kubeconfig cannot be fetched. */
   private static final Duration SECRET_OWNER_GRACE = Duration.ofMinutes(5);
 
-  /** A watch that has failed this often in a row is worth a warning. */
-  private static final int WATCH_FAILURES = 5;
-
-  /** In place of the number of control plane Nodes at the last read of kubeadm-config. */
-  private static final int UNREAD = -1;
-
   private final ClusterKey clusterKey;
   private final String clusterUid;
   private final String secretName;
@@ -65,6 +57,7 @@ final class Link {
   private final Ticks ticks;
   private final EtcdPulse pulse;
   private final CheckWatches checks;
+  private final KnownKubeadmConfig kubeadmConfig;
 
   private WorkloadConnection connection;
   private NodeWatch watch;
@@ -74,9 +67,6 @@ final class Link {
   private LinkObservation reported;
   private final LinkBackoff backoff = new LinkBackoff();
   private boolean everConnected;
-  private boolean kubeadmConfigPresent;
-  private int kubeadmConfigReadWith = UNREAD;
-  private KubeadmObservation network;
   private Instant lastSuccess;
   private long kubeconfigReadAt;
   private int kubeconfigHash;
@@ -120,7 +110,7 @@ final class Link {
             new CheckWatches.Tools(workers, timers, clock),
             result -> observations.deliver(clusterKey, clusterUid, result));
     this.restoring = watchRequest.restoring();
-    this.kubeadmConfigPresent = watchRequest.known().kubeadmConfig();
+    this.kubeadmConfig = new KnownKubeadmConfig(watchRequest.known().kubeadmConfig());
     this.everConnected = watchRequest.known().answered();
   }
 
@@ -293,25 +283,26 @@ final class Link {
       everConnected = true;
       backoff.reset();
       unansweredProbes = 0;
-      kubeadmConfigReadWith = UNREAD;
+      kubeadmConfig.markUnread();
       lastSuccess = clock.instant();
       probes = createProbes(attempt);
       pings = new Pings(attempt::ping, pace.ping(), ticks, probes::probeNow);
       nodes = new UnconfirmedNodes();
-      watch = attempt.watchNodes(new Listener(nodes, probes));
+      watch =
+          attempt.watchNodes(
+              new NodeEvents(nodes, probes, workers, () -> runGuarded(this::reportNodes)));
       probes.start();
       pulse.connect(attempt::readLeaseRenewal);
       checks.connect(attempt.anyObjects());
     }
     if (!known) {
-      checkKubeadmConfig(attempt, UNREAD);
+      checkKubeadmConfig(attempt, KnownKubeadmConfig.UNREAD);
     }
   }
 
-  /** A change of kubeadm-config takes effect with a new control plane Node. */
   private synchronized void checkKubeadmConfigIfDue(WorkloadConnection attempt) {
     int count = nodes == null ? 0 : nodes.controlPlaneNodes();
-    if (count != kubeadmConfigReadWith) {
+    if (kubeadmConfig.isDue(count)) {
       workers.execute(() -> checkKubeadmConfig(attempt, count));
     }
   }
@@ -327,15 +318,9 @@ final class Link {
       if (closed || connection != attempt) {
         return;
       }
-      kubeadmConfigPresent |= found.isPresent();
-      kubeadmConfigReadWith = found.isPresent() ? controlPlaneNodes : UNREAD;
+      Optional<KubeadmObservation> network = kubeadmConfig.update(found, controlPlaneNodes);
       report(true, "", false);
-      KubeadmObservation seen =
-          found.filter(one -> one.has("networking")).map(KubeadmObservation::of).orElse(network);
-      if (seen != null && !seen.equals(network)) {
-        network = seen;
-        observations.deliver(clusterKey, clusterUid, seen);
-      }
+      network.ifPresent(seen -> observations.deliver(clusterKey, clusterUid, seen));
     }
   }
 
@@ -435,7 +420,7 @@ final class Link {
             connected,
             message,
             lastSuccess,
-            kubeadmConfigPresent,
+            kubeadmConfig.isPresent(),
             pulse.isInDoubt(),
             certificateExpired);
     boolean same =
@@ -484,51 +469,5 @@ final class Link {
     pings.setControlPlaneNodes(nodes.controlPlaneNodes());
     observations.deliver(clusterKey, clusterUid, news.get());
     checkKubeadmConfigIfDue(connection);
-  }
-
-  /**
-   * Passes events to the worker pool. The caller holds the watch's lock, and closing the link takes
-   * the link's lock and then the watch's. Taking the link's lock here would deadlock, and block
-   * every planner that requests a link.
-   */
-  private final class Listener implements NodeWatch.Listener {
-    private final UnconfirmedNodes news;
-    private final Probes probes;
-    private int failures;
-
-    Listener(UnconfirmedNodes news, Probes probes) {
-      this.news = news;
-      this.probes = probes;
-    }
-
-    @Override
-    public void listed(List<NodeObservation> all) {
-      failures = 0;
-      news.listed(all);
-      reportSoon();
-    }
-
-    @Override
-    public void changed(NodeObservation node) {
-      news.changed(node);
-      reportSoon();
-    }
-
-    @Override
-    public void gone(String nodeName) {
-      news.gone(nodeName);
-      reportSoon();
-    }
-
-    private void reportSoon() {
-      workers.execute(() -> runGuarded(Link.this::reportNodes));
-    }
-
-    @Override
-    public void failed(WorkloadException failure) {
-      Logger.Level level = ++failures == WATCH_FAILURES ? Logger.Level.WARN : Logger.Level.DEBUG;
-      LOG.logf(level, "%s; cluster-svc will retry", failure.getMessage());
-      workers.execute(probes::probeNow);
-    }
   }
 }

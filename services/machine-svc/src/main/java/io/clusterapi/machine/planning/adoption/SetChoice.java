@@ -1,7 +1,7 @@
 package io.clusterapi.machine.planning.adoption;
 
 import io.clusterapi.loop.plan.ClusterSnapshot;
-import io.clusterapi.machine.planning.deployment.MachineDeploymentController;
+import io.clusterapi.machine.planning.deployment.DeploymentSets;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.MachineDeployment;
@@ -75,7 +75,7 @@ final class SetChoice {
     MachineDeployment running = Mapper.copy(deployment, MachineDeployment.class);
     MachineSpec template = running.getSpec().template.spec;
     template.version = host.node().versionAs(template.version);
-    MachineSet added = MachineDeploymentController.machineSet(running, 0, false);
+    MachineSet added = DeploymentSets.machineSet(running, 0, false);
     added.getMetadata().setUid(host.uidOf(added.getKind()));
     sets.add(added);
     return added;

@@ -74,7 +74,7 @@ final class DeploymentChecks {
       boolean rotates,
       ClusterSnapshot snapshot) {
     return Stream.concat(
-            Stream.of(MachineDeploymentController.machineSet(deployment, 0, false)),
+            Stream.of(DeploymentSets.machineSet(deployment, 0, false)),
             sets.stream().filter(any -> rotates))
         .anyMatch(set -> PreflightChecks.failing(set, snapshot).isEmpty());
   }

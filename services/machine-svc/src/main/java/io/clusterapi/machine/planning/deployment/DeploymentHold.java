@@ -87,8 +87,7 @@ final class DeploymentHold {
       return deployment;
     }
     DeploymentHold hold = new DeploymentHold(deployment, Optional.empty(), sets, snapshot);
-    if (gate.isAdmitted()
-        && hold.canJoin(MachineDeploymentController.machineSet(deployment, 0, false))) {
+    if (gate.isAdmitted() && hold.canJoin(DeploymentSets.machineSet(deployment, 0, false))) {
       return deployment;
     }
     MachineSet model =

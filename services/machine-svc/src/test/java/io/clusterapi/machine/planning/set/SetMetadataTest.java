@@ -6,7 +6,7 @@ import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.Meta;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.machine.planning.World;
-import io.clusterapi.machine.planning.deployment.MachineDeploymentController;
+import io.clusterapi.machine.planning.deployment.DeploymentSets;
 import io.clusterapi.machine.planning.state.Labels;
 import io.clusterapi.machine.planning.state.Objects;
 import io.clusterapi.model.Mapper;
@@ -67,7 +67,7 @@ class SetMetadataTest {
 
   @Test
   void aSetThatAllowsCreationCreatesItsMachines() {
-    MachineSet set = MachineDeploymentController.machineSet(stored(), 1, true);
+    MachineSet set = DeploymentSets.machineSet(stored(), 1, true);
     set.getMetadata().setOwnerReferences(List.of());
     set.getMetadata().setAnnotations(Map.of(Labels.DISABLE_CREATE, "false"));
     world.cluster.put(set);

@@ -7,18 +7,14 @@ import io.clusterapi.aws.planning.EksNetwork;
 import io.clusterapi.aws.planning.EksParams;
 import io.clusterapi.aws.planning.ExistingNetwork;
 import io.clusterapi.aws.planning.Ipv6;
-import io.clusterapi.aws.planning.MachineParts;
 import io.clusterapi.aws.planning.NodeGroupParams;
 import io.clusterapi.aws.planning.Params;
 import io.clusterapi.aws.planning.PartKinds;
 import io.clusterapi.aws.planning.PoolParams;
-import io.clusterapi.aws.planning.iam.NodeRoleCheck;
 import io.clusterapi.aws.planning.offering.InstanceTypeCheck;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderPolicy;
-import io.clusterapi.model.check.Finding;
-import io.clusterapi.model.check.MachineGroup;
 import io.clusterapi.model.check.Subjects;
 import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.AWSMachine;
@@ -36,7 +32,6 @@ import io.clusterapi.provider.part.PartOutcome;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.Parts;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -211,7 +206,7 @@ public final class AwsCheck implements CheckRules {
     return controlPlaneZones(cluster);
   }
 
-  private static List<String> controlPlaneZones(Sketch cluster) {
+  static List<String> controlPlaneZones(Sketch cluster) {
     AWSCluster object = network(cluster.site());
     // Another program manages a cluster without parts, and writes its failure domains.
     if (cluster.wanted().isEmpty()) {
@@ -273,135 +268,13 @@ public final class AwsCheck implements CheckRules {
         }
       }
     }
-    machines.forEach(sketch -> placement(sketch.site(), cluster).ifPresent(probes::add));
-    machines.forEach(sketch -> probes.addAll(profiles(sketch)));
-    probes.addAll(nodeRoles(machines));
+    machines.forEach(
+        sketch -> SubnetProbes.placement(sketch.site(), cluster).ifPresent(probes::add));
+    machines.forEach(sketch -> probes.addAll(ProfileProbes.profiles(sketch)));
+    probes.addAll(ProfileProbes.nodeRoles(machines));
     machines.forEach(sketch -> probes.addAll(mixedTypes(sketch)));
     probes.addAll(AwsQuotas.probes(cluster, machines));
     return probes;
-  }
-
-  /** Filters must fit each failure domain that the next Machine may get. */
-  private static Optional<Probe<?>> placement(Site site, Sketch cluster) {
-    if (!(site.object() instanceof AWSMachine machine) || machine.getSpec().subnet == null) {
-      return Optional.empty();
-    }
-    var subnet = machine.getSpec().subnet;
-    boolean named = isGiven(subnet.id);
-    MachineGroup group = site.group().orElseThrow();
-    List<String> domains =
-        new ArrayList<>(group.controlPlane() ? controlPlaneZones(cluster) : group.failureDomains());
-    // Filters may match a subnet that the provider has yet to make.
-    cluster
-        .parts()
-        .ofKind(PartKinds.SUBNET)
-        .filter(part -> !named && part.id().startsWith(Sketch.ASSUMED))
-        .forEach(part -> domains.remove(part.attribute("zone")));
-    if (domains.isEmpty() || !(named || MachineParts.filtered(subnet))) {
-      return Optional.empty();
-    }
-    ZonesOfSubnets query =
-        new ZonesOfSubnets(
-            cluster
-                .parts()
-                .id(PartKinds.KEY_VPC)
-                .filter(id -> !id.startsWith(Sketch.ASSUMED))
-                .orElse(""),
-            named
-                ? List.of(new Params.Filter("subnet-id", List.of(subnet.id)))
-                : MachineParts.filters(subnet),
-            named);
-    Question question =
-        site.question(
-            Subjects.PLACEMENT,
-            named ? "spec.subnet.id" : "spec.subnet.filters",
-            "Use a new template without spec.subnet, or with filters that match a subnet in each failure domain");
-    return Optional.of(
-        Probe.of(
-            question,
-            site.account(),
-            query,
-            zones ->
-                named && group.controlPlane() && !zones.isEmpty()
-                    ? fitOneZone(question, zones.iterator().next(), cluster)
-                    : fit(question, domains, zones)));
-  }
-
-  private static Finding fitOneZone(Question question, String zone, Sketch cluster) {
-    List<String> served = Balancer.PRIMARY.zones(cluster.parts());
-    return served.isEmpty() || served.contains(zone)
-        ? question.passed(
-            "The whole control plane runs in zone %s, so an outage of that zone would stop it"
-                .formatted(zone))
-        : question.failed(
-            "The control plane's subnet is in zone %s, but the load balancer forwards traffic only to %s"
-                .formatted(zone, String.join(", ", served)));
-  }
-
-  private static Finding fit(Question question, List<String> domains, Set<String> zones) {
-    List<String> lacking = domains.stream().filter(zone -> !zones.contains(zone)).toList();
-    String found = zones.isEmpty() ? "no subnet" : "subnets only in " + String.join(", ", zones);
-    return lacking.isEmpty()
-        ? question.passed("Found a subnet in " + String.join(", ", domains))
-        : question.failed(
-            "Machines in the failure domains %s would have no subnet to launch in, because this field matches %s"
-                .formatted(String.join(", ", lacking), found));
-  }
-
-  /** A role that several groups share is checked once. */
-  private static List<Probe<?>> nodeRoles(List<Sketch> machines) {
-    Set<String> profiles = new HashSet<>();
-    Set<String> roles = new HashSet<>();
-    List<Probe<?>> probes = new ArrayList<>();
-    for (Sketch sketch : machines) {
-      Site site = sketch.site();
-      profileNames(sketch)
-          .filter(profiles::add)
-          .forEach(name -> probes.addAll(NodeRoleCheck.ofProfile(name, profileField(site), site)));
-      sketch
-          .all(EksKinds.ROLE, EksParams.Role.class)
-          .map(EksParams.Role::name)
-          .filter(roles::add)
-          .forEach(name -> probes.add(NodeRoleCheck.ofRole(name, site)));
-    }
-    return probes;
-  }
-
-  private static String profileField(Site site) {
-    return site.object() instanceof AWSMachine
-        ? "spec.iamInstanceProfile"
-        : "spec.awsLaunchTemplate.iamInstanceProfile";
-  }
-
-  /** A profile is given by its name or by its ARN. */
-  private static Stream<String> profileNames(Sketch sketch) {
-    return Stream.concat(
-            sketch.all(PartKinds.INSTANCE, Params.Instance.class).map(Params.Instance::profile),
-            sketch
-                .all(PartKinds.LAUNCH_TEMPLATE, PoolParams.LaunchTemplate.class)
-                .map(one -> one.settings().profile()))
-        .filter(AwsCheck::isGiven)
-        .map(profile -> profile.replaceFirst(".*/", ""));
-  }
-
-  private static List<Probe<Boolean>> profiles(Sketch sketch) {
-    Site site = sketch.site();
-    Question question =
-        site.question(
-            Subjects.ROLE,
-            profileField(site),
-            "Create the instance profile, for example with clusterawsadm and"
-                + " examples/clusterawsadm.yaml, or use another instance profile");
-    return profileNames(sketch)
-        .map(
-            name ->
-                Probe.exists(
-                    question,
-                    site.account(),
-                    new HasProfile(name),
-                    "the instance profile " + name,
-                    "IAM"))
-        .toList();
   }
 
   private static List<Hosts> hosts(Sketch sketch) {
