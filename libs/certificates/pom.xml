@@ -5,6 +5,7 @@
   <artifactId>capi-certificates</artifactId>
   <name>Certificates and PEM</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-failure</artifactId></dependency>
     <!-- Only signing needs it. A module that signs declares it; a module that reads PEM stays 10 MB smaller. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><optional>true</optional></dependency>

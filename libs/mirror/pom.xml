@@ -5,6 +5,7 @@
   <artifactId>capi-mirror</artifactId>
   <name>Mirror for schema registries</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- A stock consumer. Quarkus refuses it on a service's class path without its own extension. -->

@@ -5,6 +5,7 @@
   <artifactId>capi-postgres-client</artifactId>
   <name>Connections to PostgreSQL</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-failure</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId></dependency>

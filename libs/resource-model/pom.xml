@@ -5,6 +5,7 @@
   <artifactId>capi-resource-model</artifactId>
   <name>Resource model</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
     <!-- Only the generator of the CRDs needs it; whoever uses the types does not. -->
     <dependency><groupId>io.fabric8</groupId><artifactId>crd-generator-api-v2</artifactId><optional>true</optional></dependency>

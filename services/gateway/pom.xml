@@ -5,6 +5,7 @@
   <artifactId>capi-gateway</artifactId>
   <name>gateway</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId></dependency>

@@ -5,6 +5,7 @@
   <artifactId>capi-provider-azure</artifactId>
   <name>provider-azure</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-kit</artifactId><type>test-jar</type><scope>test</scope></dependency>

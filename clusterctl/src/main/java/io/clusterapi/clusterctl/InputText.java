@@ -1,7 +1,7 @@
 package io.clusterapi.clusterctl;
 
-import io.clusterapi.model.manifest.ManifestInvalid;
-import io.clusterapi.model.manifest.ManifestText;
+import io.clusterapi.text.TextFiles;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -11,6 +11,12 @@ import java.nio.file.Path;
 /** Reads the text files that users name in options, in the encodings that kubectl supports. */
 public final class InputText {
   private static final String STANDARD_INPUT = "-";
+
+  /** Turns the content of a file into text. */
+  @FunctionalInterface
+  public interface Decoder {
+    String decode(byte[] content) throws CharConversionException;
+  }
 
   private InputText() {}
 
@@ -23,12 +29,19 @@ public final class InputText {
    * @throws Failure with the file, the reason and the solution
    */
   public static String read(String option, Path folder, String file, InputStream standardInput) {
+    return read(option, folder, file, standardInput, TextFiles::decode);
+  }
+
+  /** The same with another method of {@link TextFiles}. */
+  public static String read(
+      String option, Path folder, String file, InputStream standardInput, Decoder decoder) {
     boolean piped = file.equals(STANDARD_INPUT);
     try {
-      return ManifestText.decode(
+      return decoder.decode(
           piped ? standardInput.readAllBytes() : Files.readAllBytes(folder.resolve(file)));
-    } catch (ManifestInvalid e) {
-      throw new Failure((piped ? "Standard input" : file) + ", " + e.getMessage() + ".", "");
+    } catch (CharConversionException e) {
+      throw new Failure(
+          "Cannot read %s: %s.".formatted(piped ? "standard input" : file, e.getMessage()), "");
     } catch (IOException e) {
       if (file.contains("://")) {
         throw new Failure(

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.clusterapi.model.manifest.ManifestInvalid;
-import io.clusterapi.model.manifest.ManifestText;
+import io.clusterapi.text.TextFiles;
+import java.io.CharConversionException;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -305,10 +305,9 @@ public record Kubeconfig(
 
   private static Part parse(Path file) {
     try {
-      return new Part(
-          new YAMLMapper().readTree(ManifestText.decode(Files.readAllBytes(file))), file);
-    } catch (ManifestInvalid e) {
-      throw new Failure("The kubeconfig " + file + ", " + e.getMessage() + ".", "");
+      return new Part(new YAMLMapper().readTree(TextFiles.read(file)), file);
+    } catch (CharConversionException e) {
+      throw new Failure("The kubeconfig " + file + " cannot be read: " + e.getMessage() + ".", "");
     } catch (IOException e) {
       String why = Files.isRegularFile(file) ? "it is not YAML" : "there is no such file";
       throw new Failure(
@@ -377,7 +376,12 @@ public record Kubeconfig(
   private static String text(Path kubeconfig, String path) {
     Path file = kubeconfig.toAbsolutePath().resolveSibling(path);
     try {
-      return Files.readString(file);
+      return TextFiles.read(file);
+    } catch (CharConversionException e) {
+      throw new Failure(
+          "The kubeconfig %s refers to %s, which cannot be read: %s."
+              .formatted(kubeconfig, file, e.getMessage()),
+          "");
     } catch (IOException e) {
       throw new Failure(
           "The kubeconfig " + kubeconfig + " refers to " + file + ", which cannot be read.",

@@ -9,8 +9,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.clusterapi.certificates.PrivateFiles;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.failure.PlainWords;
-import io.clusterapi.model.manifest.ManifestInvalid;
-import io.clusterapi.model.manifest.ManifestText;
+import io.clusterapi.text.TextFiles;
+import java.io.CharConversionException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -184,10 +184,11 @@ public record KubeconfigFile(Path path) {
 
   private JsonNode read() {
     try {
-      return Files.exists(path)
-          ? YAML.readTree(ManifestText.decode(Files.readAllBytes(path)))
-          : MissingNode.getInstance();
-    } catch (IOException | ManifestInvalid e) {
+      return Files.exists(path) ? YAML.readTree(TextFiles.read(path)) : MissingNode.getInstance();
+    } catch (CharConversionException e) {
+      throw new Failure(
+          "The kubeconfig %s cannot be read: %s.".formatted(path, e.getMessage()), "");
+    } catch (IOException e) {
       throw refuseFile();
     }
   }

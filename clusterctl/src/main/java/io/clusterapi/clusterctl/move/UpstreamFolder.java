@@ -14,6 +14,8 @@ import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.move.Move;
 import io.clusterapi.model.move.MovingObjects;
+import io.clusterapi.text.TextFiles;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -82,10 +84,12 @@ final class UpstreamFolder extends Upstream {
   /** The message leaves out the parser's words, which may quote a secret. */
   private static List<ObjectNode> readFile(Path file) {
     try {
-      return Manifests.read(Files.readAllBytes(file), Limits.DEFAULT).stream()
+      return Manifests.read(TextFiles.read(file), Limits.DEFAULT).stream()
           .map(ManifestObject::tree)
           .map(Imported::toStorage)
           .toList();
+    } catch (CharConversionException e) {
+      throw new Failure("Cannot read %s: %s.".formatted(file, e.getMessage()), "");
     } catch (IOException | ManifestInvalid e) {
       throw new Failure(
           file + " cannot be read as a Kubernetes object.",

@@ -48,8 +48,7 @@ public final class EnvFile {
    */
   public static Map<String, String> parse(String text) {
     Map<String, String> entries = new LinkedHashMap<>();
-    // Editors on Windows start files with an invisible byte order mark.
-    String[] lines = (text.startsWith("\uFEFF") ? text.substring(1) : text).split("\\R", -1);
+    String[] lines = text.split("\\R", -1);
     for (int i = 0; i < lines.length; i++) {
       String line = lines[i].strip();
       if (line.isEmpty() || line.startsWith("#")) {

@@ -3,7 +3,13 @@ package io.clusterapi.clusterctl.template;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EnvFileTest {
 
@@ -42,10 +48,24 @@ class EnvFileTest {
             java.util.Map.entry("COLOR", "#fff"));
   }
 
-  @Test
-  void aByteOrderMarkDoesNotBelongToTheFirstKey() {
-    assertThat(EnvFile.parse("\uFEFFREGION=eu-west-1\r\n"))
-        .containsExactly(java.util.Map.entry("REGION", "eu-west-1"));
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aByteOrderMarkDoesNotBelongToTheFirstKey(String charset, @TempDir Path folder)
+      throws IOException {
+    Files.write(folder.resolve("my.env"), "\uFEFFCITY=Köln\r\n".getBytes(charset));
+
+    assertThat(EnvFile.read(folder, Path.of("my.env")))
+        .containsExactly(java.util.Map.entry("CITY", "Köln"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"windows-1252", "UTF-16LE", "X-UTF-32LE-BOM"})
+  void anotherEncodingIsReportedWithTheFile(String charset, @TempDir Path folder)
+      throws IOException {
+    Files.write(folder.resolve("my.env"), "CITY=Köln\r\n".getBytes(charset));
+
+    assertThatThrownBy(() -> EnvFile.read(folder, Path.of("my.env")))
+        .hasMessageContainingAll("Cannot read my.env", "save the file as UTF-8");
   }
 
   @Test

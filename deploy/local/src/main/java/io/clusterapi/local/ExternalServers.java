@@ -6,6 +6,7 @@ import io.clusterapi.postgres.JdbcConnector;
 import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
+import io.clusterapi.text.TextFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,7 +98,8 @@ public record ExternalServers(Options options) {
   /** The properties of a client of the external Kafka. */
   public Map<String, String> kafka() {
     try {
-      Map<String, String> client = new TreeMap<>(KafkaConnection.properties(this::find));
+      Map<String, String> client =
+          new TreeMap<>(KafkaConnection.properties(TextFiles::read, this::find));
       options.serviceSettings().keySet().stream()
           .filter(key -> key.startsWith("kafka."))
           .forEach(

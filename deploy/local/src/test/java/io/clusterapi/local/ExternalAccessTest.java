@@ -131,7 +131,11 @@ class ExternalAccessTest {
     assertThatThrownBy(this::prepare)
         .hasMessageContainingAll("other.key", "does not match the certificate");
 
-    Files.writeString(key, Files.readString(key), StandardCharsets.UTF_16);
+    String pem = Files.readString(key);
+    Files.writeString(key, pem, StandardCharsets.UTF_16);
+    assertThatThrownBy(this::prepare).hasMessageContaining("does not match the certificate");
+
+    Files.writeString(key, pem, StandardCharsets.UTF_16LE);
     assertThatThrownBy(this::prepare).hasMessageContainingAll("capi.gateway.tls.key", "UTF-16");
   }
 

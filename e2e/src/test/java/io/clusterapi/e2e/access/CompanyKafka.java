@@ -7,6 +7,7 @@ import io.clusterapi.embedded.BrokerSecurity;
 import io.clusterapi.embedded.EmbeddedKafka;
 import io.clusterapi.embedded.KafkaSettings;
 import io.clusterapi.schemas.kafka.KafkaConnection;
+import io.clusterapi.text.TextFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +61,8 @@ final class CompanyKafka implements AutoCloseable {
   }
 
   static Map<String, Object> client(Map<String, String> settings) {
-    return new HashMap<>(KafkaConnection.properties(key -> Optional.ofNullable(settings.get(key))));
+    return new HashMap<>(
+        KafkaConnection.properties(TextFiles::read, key -> Optional.ofNullable(settings.get(key))));
   }
 
   /** Returns the {@code capi.kafka.*} settings of a new user without ACLs. */

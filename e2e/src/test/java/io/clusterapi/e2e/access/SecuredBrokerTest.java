@@ -16,6 +16,7 @@ import io.clusterapi.local.access.TopicUsers;
 import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.kafka.KafkaConnection;
+import io.clusterapi.text.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -289,7 +290,8 @@ class SecuredBrokerTest {
             "capi.kafka.password",
             password);
     Properties client = new Properties();
-    client.putAll(KafkaConnection.properties(key -> Optional.ofNullable(settings.get(key))));
+    client.putAll(
+        KafkaConnection.properties(TextFiles::read, key -> Optional.ofNullable(settings.get(key))));
     return client;
   }
 

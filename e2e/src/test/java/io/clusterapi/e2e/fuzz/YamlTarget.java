@@ -7,8 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
-import io.clusterapi.model.manifest.ManifestText;
 import io.clusterapi.model.manifest.Manifests;
+import io.clusterapi.text.TextFiles;
+import java.io.CharConversionException;
 import java.util.stream.Stream;
 
 /** The input is a manifest. A value that the API writes as YAML must read back unchanged. */
@@ -19,8 +20,8 @@ final class YamlTarget implements FuzzTarget {
     readOrReject(() -> Manifests.readAddOn(new String(input, UTF_8), Limits.DEFAULT));
     JsonNode value;
     try {
-      value = Manifests.value(ManifestText.decode(input), Limits.DEFAULT);
-    } catch (ManifestInvalid e) {
+      value = Manifests.value(TextFiles.decode(input), Limits.DEFAULT);
+    } catch (ManifestInvalid | CharConversionException e) {
       return false;
     }
     JsonNode holder = Mapper.json().createObjectNode().set("value", value);

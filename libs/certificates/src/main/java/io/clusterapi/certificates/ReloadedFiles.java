@@ -3,6 +3,7 @@ package io.clusterapi.certificates;
 import io.clusterapi.failure.Explained;
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.failure.PlainWords;
+import io.clusterapi.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +171,7 @@ public final class ReloadedFiles<T> implements Supplier<T> {
   private T read() throws Exception {
     List<String> texts = new ArrayList<>();
     for (Path file : files) {
-      texts.add(Files.readString(file));
+      texts.add(TextFiles.read(file));
     }
     return parser.parse(texts);
   }

@@ -3,14 +3,15 @@ package io.clusterapi.mirror;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterapi.schemas.kafka.PemFiles;
+import io.clusterapi.text.TextFiles;
 import java.io.ByteArrayOutputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -62,7 +63,9 @@ final class Registry {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
           null,
-          new TrustManager[] {PemFiles.trust(PemFiles.certificates(file, MirrorSettings.CA_FILE))},
+          new TrustManager[] {
+            PemFiles.trust(PemFiles.certificates(TextFiles::read, file, MirrorSettings.CA_FILE))
+          },
           null);
       return context;
     } catch (GeneralSecurityException e) {
@@ -146,8 +149,11 @@ final class Registry {
   private String readCredentials() throws Failure {
     Path file = settings.passwordFile().orElseThrow();
     try {
-      String pair = settings.username().orElseThrow() + ":" + Files.readString(file).strip();
+      String pair = settings.username().orElseThrow() + ":" + TextFiles.read(file).strip();
       return Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
+    } catch (CharConversionException e) {
+      throw new Failure(
+          "%s: cannot read %s (%s)".formatted(MirrorSettings.PASSWORD_FILE, file, e.getMessage()));
     } catch (IOException e) {
       throw new Failure("%s: cannot read %s".formatted(MirrorSettings.PASSWORD_FILE, file));
     }

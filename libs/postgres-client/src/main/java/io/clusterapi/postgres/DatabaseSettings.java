@@ -2,8 +2,8 @@ package io.clusterapi.postgres;
 
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.schemas.WrongSetting;
+import io.clusterapi.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -137,7 +137,7 @@ public record DatabaseSettings(
 
   private static String read(Path file, String key) {
     try {
-      return Files.readString(file).strip();
+      return TextFiles.read(file).strip();
     } catch (IOException e) {
       throw new WrongSetting("%s: cannot read %s (%s).".formatted(key, file, PlainWords.of(e)), e);
     }

@@ -2,6 +2,7 @@ package io.clusterapi.postgres;
 
 import io.clusterapi.certificates.Tls;
 import io.clusterapi.schemas.kafka.PemFiles;
+import io.clusterapi.text.TextFiles;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -40,9 +41,10 @@ public final class JdbcTls extends WrappedFactory {
 
   private static KeyManager[] identity(Path certificate, Path key) {
     List<X509Certificate> chain =
-        PemFiles.certificates(certificate, "capi.postgres.tls.certificate");
+        PemFiles.certificates(TextFiles::read, certificate, "capi.postgres.tls.certificate");
     return Tls.keyManagers(
-        chain, PemFiles.key(key, chain.get(0).getPublicKey(), "capi.postgres.tls.key"));
+        chain,
+        PemFiles.key(TextFiles::read, key, chain.get(0).getPublicKey(), "capi.postgres.tls.key"));
   }
 
   /** Null for what the JDK trusts. */
@@ -50,7 +52,8 @@ public final class JdbcTls extends WrappedFactory {
     return ca == null
         ? null
         : new TrustManager[] {
-          PemFiles.trust(PemFiles.certificates(Path.of(ca), "capi.postgres.tls.ca"))
+          PemFiles.trust(
+              PemFiles.certificates(TextFiles::read, Path.of(ca), "capi.postgres.tls.ca"))
         };
   }
 

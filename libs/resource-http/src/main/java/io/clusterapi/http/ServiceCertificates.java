@@ -3,6 +3,7 @@ package io.clusterapi.http;
 import io.clusterapi.certificates.Pem;
 import io.clusterapi.certificates.PemException;
 import io.clusterapi.failure.HealthIndicator;
+import io.clusterapi.text.TextFiles;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Singleton;
@@ -89,7 +90,7 @@ public class ServiceCertificates implements HealthIndicator {
   /** Empty for an unusable file, which the code that needs it reports. */
   private static Optional<Instant> read(Path file, Comparator<Instant> order) {
     try {
-      return Pem.certificates(Files.readString(file)).stream()
+      return Pem.certificates(TextFiles.read(file)).stream()
           .map(certificate -> certificate.getNotAfter().toInstant())
           .min(order);
     } catch (IOException | PemException e) {

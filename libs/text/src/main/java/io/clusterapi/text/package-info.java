@@ -1,2 +1,5 @@
-/** Keeps the control characters of users' values from acting in terminals and logs. */
+/**
+ * Reads users' text files, and keeps the control characters of their values from acting in
+ * terminals and logs.
+ */
 package io.clusterapi.text;

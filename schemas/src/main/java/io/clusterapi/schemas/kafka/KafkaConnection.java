@@ -3,7 +3,6 @@ package io.clusterapi.schemas.kafka;
 import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.WrongSetting;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -31,10 +30,12 @@ public final class KafkaConnection {
       List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN", "OAUTHBEARER");
 
   private final Function<String, Optional<String>> settings;
+  private final FileText files;
   private final Map<String, String> properties = new LinkedHashMap<>();
 
-  private KafkaConnection(Function<String, Optional<String>> settings) {
+  private KafkaConnection(Function<String, Optional<String>> settings, FileText files) {
     this.settings = settings;
+    this.files = files;
   }
 
   /**
@@ -43,8 +44,9 @@ public final class KafkaConnection {
    * @param settings returns the value of a key; empty when it is not set
    * @throws WrongSetting when a setting is invalid
    */
-  public static Map<String, String> properties(Function<String, Optional<String>> settings) {
-    KafkaConnection connection = new KafkaConnection(settings);
+  public static Map<String, String> properties(
+      FileText files, Function<String, Optional<String>> settings) {
+    KafkaConnection connection = new KafkaConnection(settings, files);
     connection.build();
     return connection.properties;
   }
@@ -193,9 +195,9 @@ public final class KafkaConnection {
     return settings.apply(key).map(String::strip).filter(value -> !value.isEmpty());
   }
 
-  private static String read(String key, String file) {
+  private String read(String key, String file) {
     try {
-      String text = Files.readString(Path.of(file)).strip();
+      String text = files.read(Path.of(file)).strip();
       if (text.isEmpty()) {
         throw new WrongSetting("%s%s: %s is empty.".formatted(PREFIX, key, file));
       }

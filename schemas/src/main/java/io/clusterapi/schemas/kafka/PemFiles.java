@@ -2,8 +2,8 @@ package io.clusterapi.schemas.kafka;
 
 import io.clusterapi.schemas.WrongSetting;
 import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -39,8 +39,8 @@ public final class PemFiles {
    * @param setting the key of the setting that names the file, for the message
    * @throws WrongSetting when the file cannot be read or has none
    */
-  public static List<X509Certificate> certificates(Path file, String setting) {
-    Matcher block = CERTIFICATE.matcher(read(file, setting));
+  public static List<X509Certificate> certificates(FileText text, Path file, String setting) {
+    Matcher block = CERTIFICATE.matcher(read(text, file, setting));
     List<X509Certificate> found = new ArrayList<>();
     try {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
@@ -64,8 +64,8 @@ public final class PemFiles {
    * @param setting as for {@link #certificates}
    * @throws WrongSetting when the file cannot be read or has no key of that kind
    */
-  public static PrivateKey key(Path file, PublicKey certified, String setting) {
-    byte[] key = PemKey.decode(read(file, setting), Optional.of(certified), setting);
+  public static PrivateKey key(FileText text, Path file, PublicKey certified, String setting) {
+    byte[] key = PemKey.decode(read(text, file, setting), Optional.of(certified), setting);
     try {
       if (Arrays.equals(algorithm(key, 1), algorithm(certified.getEncoded(), 0))) {
         return KeyFactory.getInstance(certified.getAlgorithm())
@@ -107,10 +107,9 @@ public final class PemFiles {
             .formatted(setting, file));
   }
 
-  private static String read(Path file, String setting) {
+  private static String read(FileText text, Path file, String setting) {
     try {
-      // Comments between the blocks may have any encoding.
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
+      return text.read(file);
     } catch (IOException e) {
       throw unreadable(setting, file, e);
     }
@@ -121,6 +120,12 @@ public final class PemFiles {
         Files.notExists(file)
             ? "there is no such file"
             : Files.isReadable(file) ? "it is not a text file" : "permission denied";
-    return new WrongSetting("%s: cannot read %s (%s).".formatted(setting, file, why), failure);
+    return new WrongSetting(
+        "%s: cannot read %s (%s)."
+            .formatted(
+                setting,
+                file,
+                failure instanceof CharConversionException ? failure.getMessage() : why),
+        failure);
   }
 }

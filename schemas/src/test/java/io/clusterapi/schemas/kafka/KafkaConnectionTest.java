@@ -121,6 +121,7 @@ class KafkaConnectionTest {
 
   private static Map<String, String> properties(Map<String, String> settings) {
     return KafkaConnection.properties(
+        Files::readString,
         key -> Optional.ofNullable(settings.get(key.substring("capi.kafka.".length()))));
   }
 }

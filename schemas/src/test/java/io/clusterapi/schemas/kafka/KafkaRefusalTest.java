@@ -9,6 +9,7 @@ import io.clusterapi.schemas.WrongSetting;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -109,7 +110,9 @@ class KafkaRefusalTest {
             "capi.kafka.password", "secret",
             "capi.kafka.oauth.token-endpoint", "http://" + address + "/" + status);
     Map<String, String> client =
-        new HashMap<>(KafkaConnection.properties(key -> Optional.ofNullable(settings.get(key))));
+        new HashMap<>(
+            KafkaConnection.properties(
+                Files::readString, key -> Optional.ofNullable(settings.get(key))));
     client.put("sasl.login.retry.backoff.max.ms", "200");
     setUp(client).run(TIMEOUT);
   }

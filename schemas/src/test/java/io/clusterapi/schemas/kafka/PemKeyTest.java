@@ -62,14 +62,14 @@ class PemKeyTest {
     Path file = Files.writeString(folder.resolve("key"), "A comment\n" + text);
     Path cut = Files.writeString(folder.resolve("cut"), text.substring(0, 60));
 
-    assertThat(((ECPrivateKey) PemFiles.key(file, certified, "key")).getS())
+    assertThat(((ECPrivateKey) PemFiles.key(Files::readString, file, certified, "key")).getS())
         .isEqualTo(new BigInteger(number, 16));
-    assertThatThrownBy(() -> PemFiles.key(cut, certified, "key"))
+    assertThatThrownBy(() -> PemFiles.key(Files::readString, cut, certified, "key"))
         .hasMessage("key: the private key is damaged.");
-    assertThatThrownBy(() -> PemFiles.certificates(file, "ca"))
+    assertThatThrownBy(() -> PemFiles.certificates(Files::readString, file, "ca"))
         .hasMessageContaining("has no certificate");
     Files.writeString(file, pem("PRIVATE KEY", curves.generateKeyPair().getPrivate().getEncoded()));
-    assertThatThrownBy(() -> PemFiles.key(file, other, "key"))
+    assertThatThrownBy(() -> PemFiles.key(Files::readString, file, other, "key"))
         .hasMessageContaining("does not match the certificate");
   }
 
@@ -84,7 +84,7 @@ class PemKeyTest {
         Files.writeString(
             folder.resolve("all"), pem("PRIVATE KEY", new byte[3]) + block + "A comment\n" + block);
 
-    List<X509Certificate> read = PemFiles.certificates(file, "ca");
+    List<X509Certificate> read = PemFiles.certificates(Files::readString, file, "ca");
 
     assertThat(read).containsExactly(known, known);
     assertThat(PemFiles.trust(read).getAcceptedIssuers()).containsExactly(known);

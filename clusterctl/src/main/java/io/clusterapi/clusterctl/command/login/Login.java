@@ -11,10 +11,10 @@ import io.clusterapi.clusterctl.login.LoginApi;
 import io.clusterapi.clusterctl.login.LoginFlows;
 import io.clusterapi.clusterctl.login.SavedLogin;
 import io.clusterapi.clusterctl.login.ServerTrust;
+import io.clusterapi.text.TextFiles;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -190,9 +190,13 @@ public final class Login implements Runnable {
   private String readAuthority() {
     try {
       Path file = terminal.workingDirectory().resolve(authorityFile);
-      return Pem.certificates(Files.readString(file, StandardCharsets.ISO_8859_1)).stream()
+      return Pem.certificates(TextFiles.read(file)).stream()
           .map(Pem::encode)
           .collect(Collectors.joining());
+    } catch (CharConversionException e) {
+      throw new Failure(
+          "Cannot read %s: %s.".formatted(authorityFile, e.getMessage()),
+          "Specify a PEM file with --certificate-authority.");
     } catch (IOException | PemException e) {
       throw new Failure(
           "No certificate can be read from " + authorityFile + ".",

@@ -6,6 +6,7 @@ import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.InputText;
 import io.clusterapi.clusterctl.command.options.Seconds;
 import io.clusterapi.clusterctl.command.options.Terminal;
+import io.clusterapi.text.TextFiles;
 import java.time.Duration;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,12 +48,25 @@ final class ArchiveOptions {
     return stepTimeout;
   }
 
-  String passphrase(Terminal terminal) {
+  String newPassphrase(Terminal terminal) {
+    return passphrase(terminal, TextFiles::decode);
+  }
+
+  /** Releases up to 0.8 also encrypted backups with a passphrase that has NUL characters. */
+  String existingPassphrase(Terminal terminal) {
+    return passphrase(terminal, TextFiles::decodeKeepingNul);
+  }
+
+  private String passphrase(Terminal terminal, InputText.Decoder decoder) {
     String passphrase =
         passphraseFile == null
             ? terminal.environment().getOrDefault(PASSPHRASE, "")
             : InputText.read(
-                    "--passphrase-file", terminal.workingDirectory(), passphraseFile, terminal.in())
+                    "--passphrase-file",
+                    terminal.workingDirectory(),
+                    passphraseFile,
+                    terminal.in(),
+                    decoder)
                 .lines()
                 .findFirst()
                 .orElse("");

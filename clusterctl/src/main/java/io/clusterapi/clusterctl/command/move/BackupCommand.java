@@ -32,7 +32,7 @@ public final class BackupCommand implements Runnable {
 
   @Override
   public void run() {
-    String passphrase = archive.passphrase(terminal);
+    String passphrase = archive.newPassphrase(terminal);
     Plane plane = Plane.at(management.connect(terminal), archive.stepTimeout());
     Path path = terminal.workingDirectory().resolve(file).toAbsolutePath();
     terminal.out().println(PlaneBackup.write(plane, path, passphrase, terminal.clock().instant()));

@@ -146,7 +146,7 @@ public final class MoveCommand implements Runnable {
     if (abort) {
       mover.abort(plane(api), target());
     } else if (toDirectory != null) {
-      String passphrase = archive.passphrase(terminal);
+      String passphrase = archive.newPassphrase(terminal);
       mover.toDirectory(plane(api), resolve(toDirectory), passphrase, namespaces, remove);
     } else if (toKubeconfig != null) {
       mover.move(plane(api), target().orElseThrow(), namespaces);
@@ -207,7 +207,7 @@ public final class MoveCommand implements Runnable {
     if (abort) {
       mover.abort(target, Optional.empty());
     } else {
-      mover.fromDirectory(resolve(fromDirectory), archive.passphrase(terminal), target);
+      mover.fromDirectory(resolve(fromDirectory), archive.existingPassphrase(terminal), target);
     }
   }
 

@@ -124,7 +124,8 @@ public final class RestoreCommand implements Callable<Integer> {
             .map(terminal.workingDirectory()::resolve)
             .map(
                 path ->
-                    new PlaneRestore(path, archive.passphrase(terminal), terminal.out()::println));
+                    new PlaneRestore(
+                        path, archive.existingPassphrase(terminal), terminal.out()::println));
     if (verify) {
       return 0;
     }

@@ -5,10 +5,10 @@ import io.clusterapi.certificates.PkiException;
 import io.clusterapi.certificates.Tls;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.PemFiles;
+import io.clusterapi.text.TextFiles;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -143,10 +143,10 @@ public record CertificateFiles(Path certificate, Path key) {
 
   private static String readText(String setting, Path file) {
     try {
-      return Files.readString(file);
-    } catch (CharacterCodingException e) {
+      return TextFiles.read(file);
+    } catch (CharConversionException e) {
       throw new WrongSetting(
-          "%s: %s is binary (DER, PKCS #12) or UTF-16. Convert it to PEM in UTF-8."
+          "%s: %s is binary (DER, PKCS #12), or neither UTF-8 nor UTF-16 with a byte order mark. Convert it to PEM in UTF-8."
               .formatted(setting, file),
           e);
     } catch (IOException e) {

@@ -12,6 +12,7 @@ import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
 import io.clusterapi.schemas.kafka.KafkaRefusal;
+import io.clusterapi.text.TextFiles;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -57,11 +58,13 @@ final class KafkaBroker {
       Map<String, String> set = new HashMap<>(login);
       set.put(key, address);
       set.put(KafkaPrefix.SETTING, new ExternalServers(embedded.options()).kafkaPrefix().value());
-      return KafkaConnection.properties(each -> Optional.ofNullable(set.get(each)));
+      return KafkaConnection.properties(
+          TextFiles::read, each -> Optional.ofNullable(set.get(each)));
     }
     Map<String, String> set = capi.settings().handedOn();
     try {
       return KafkaConnection.properties(
+          TextFiles::read,
           each ->
               each.equals(key)
                   ? Optional.of(address)

@@ -2,8 +2,7 @@ package io.clusterapi.local.settings;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.failure.PlainWords;
-import io.clusterapi.model.manifest.ManifestInvalid;
-import io.clusterapi.model.manifest.ManifestText;
+import io.clusterapi.text.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -47,12 +46,9 @@ public record SettingsFile(Path path, String text) {
   /** A missing file has no settings. */
   public static SettingsFile read(Path file) {
     try {
-      return new SettingsFile(
-          file, Files.exists(file) ? ManifestText.decode(Files.readAllBytes(file)) : "");
+      return new SettingsFile(file, Files.exists(file) ? TextFiles.read(file) : "");
     } catch (IOException e) {
       throw new Failure("Cannot read %s: %s.".formatted(file, PlainWords.of(e)), "");
-    } catch (ManifestInvalid e) {
-      throw new Failure("Cannot read %s: %s.".formatted(file, e.getMessage()), "");
     }
   }
 

@@ -3,6 +3,7 @@ package io.clusterapi.loop.database;
 import io.clusterapi.postgres.DatabaseSettings;
 import io.clusterapi.postgres.TlsMode;
 import io.clusterapi.schemas.kafka.PemKey;
+import io.clusterapi.text.TextFiles;
 import io.quarkus.reactive.pg.client.PgPoolCreator;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -25,7 +26,6 @@ import io.vertx.sqlclient.spi.ConnectionFactory;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -160,12 +160,12 @@ class DatabasePool implements PgPoolCreator {
               .addCertValue(read(settings.certificate()))
               .addKeyValue(
                   Buffer.buffer(
-                      PemKey.pkcs8(Files.readString(settings.key()), "capi.postgres.tls.key"))));
+                      PemKey.pkcs8(TextFiles.read(settings.key()), "capi.postgres.tls.key"))));
     }
   }
 
   private static Buffer read(Path file) throws IOException {
-    return Buffer.buffer(Files.readAllBytes(file));
+    return Buffer.buffer(TextFiles.read(file));
   }
 
   private static TrustManager systemTrust() throws IOException {

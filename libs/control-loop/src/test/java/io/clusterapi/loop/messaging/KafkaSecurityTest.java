@@ -13,6 +13,7 @@ import io.clusterapi.schemas.Topics;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
 import io.clusterapi.schemas.kafka.KafkaSetup;
+import io.clusterapi.text.TextFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -151,6 +152,7 @@ class KafkaSecurityTest {
     Map<String, String> settings = new HashMap<>(right);
     settings.putAll(changes);
     return KafkaConnection.properties(
+        TextFiles::read,
         key -> Optional.ofNullable(settings.get(key.substring("capi.kafka.".length()))));
   }
 }

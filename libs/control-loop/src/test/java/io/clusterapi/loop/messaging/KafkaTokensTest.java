@@ -11,6 +11,7 @@ import io.clusterapi.embedded.KafkaSettings;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
 import io.clusterapi.schemas.kafka.KafkaSetup;
+import io.clusterapi.text.TextFiles;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -112,6 +113,7 @@ class KafkaTokensTest {
             address("/token"));
     Map<String, String> client =
         KafkaConnection.properties(
+            TextFiles::read,
             key -> Optional.ofNullable(settings.get(key.substring("capi.kafka.".length()))));
     return new KafkaSetup(client, 1, (short) -1, List.of("test")).run(PATIENCE);
   }

@@ -1,6 +1,7 @@
 package io.clusterapi.http.outbound;
 
 import io.clusterapi.schemas.kafka.PemFiles;
+import io.clusterapi.text.TextFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public final class OutboundSettings {
         ProxyEnvironment.of(proxied ? environment : Map.of())::proxyFor,
         config
             .getOptionalValue(key, String.class)
-            .map(file -> PemFiles.certificates(Path.of(file), key))
+            .map(file -> PemFiles.certificates(TextFiles::read, Path.of(file), key))
             .orElse(List.of()));
   }
 }

@@ -3,6 +3,7 @@ package io.clusterapi.http.tls;
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.PemFiles;
+import io.clusterapi.text.TextFiles;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -55,13 +56,15 @@ final class TlsFiles {
   }
 
   private Loaded load(String version) {
-    List<X509Certificate> chain = PemFiles.certificates(certificate, InternalTls.CERTIFICATE);
-    PrivateKey privateKey = PemFiles.key(key, chain.get(0).getPublicKey(), InternalTls.KEY);
+    List<X509Certificate> chain =
+        PemFiles.certificates(TextFiles::read, certificate, InternalTls.CERTIFICATE);
+    PrivateKey privateKey =
+        PemFiles.key(TextFiles::read, key, chain.get(0).getPublicKey(), InternalTls.KEY);
     requirePair(privateKey, chain.get(0));
     return new Loaded(
         chain.toArray(X509Certificate[]::new),
         privateKey,
-        PemFiles.trust(PemFiles.certificates(ca, InternalTls.CA)),
+        PemFiles.trust(PemFiles.certificates(TextFiles::read, ca, InternalTls.CA)),
         version);
   }
 

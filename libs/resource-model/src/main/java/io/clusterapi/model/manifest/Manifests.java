@@ -3,6 +3,8 @@ package io.clusterapi.model.manifest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.text.TextFiles;
+import java.io.CharConversionException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +35,11 @@ public final class Manifests {
     if (input.length > limits.maxBytes()) {
       throw tooLarge(input.length, limits);
     }
-    return ManifestText.decode(input);
+    try {
+      return TextFiles.decode(input);
+    } catch (CharConversionException e) {
+      throw new ManifestInvalid(0, 0, 0, e.getMessage());
+    }
   }
 
   /**

@@ -17,8 +17,11 @@ class ManifestTextTest {
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void aFileWithAByteOrderMarkIsReadAsKubectlReadsIt(String charset) {
-    assertThat(ManifestText.decode(("\uFEFF" + TEXT).getBytes(Charset.forName(charset))))
-        .isEqualTo(TEXT);
+    byte[] saved = ("\uFEFF" + TEXT).getBytes(Charset.forName(charset));
+
+    assertThat(Manifests.read(saved, Limits.DEFAULT))
+        .extracting(object -> object.tree().at("/data/city").asText())
+        .containsExactly("Köln €");
   }
 
   @ParameterizedTest
@@ -40,26 +43,21 @@ class ManifestTextTest {
   }
 
   @Test
-  void utf8NeedsNoByteOrderMark() {
-    assertThat(ManifestText.decode(TEXT.getBytes(StandardCharsets.UTF_8))).isEqualTo(TEXT);
-    assertThat(ManifestText.decode(new byte[0])).isEmpty();
-  }
+  void anotherEncodingIsReported() {
+    byte[] saved = TEXT.getBytes(Charset.forName("windows-1252"));
 
-  @ParameterizedTest
-  @ValueSource(strings = {"\n", "\r\n", "\r"})
-  void anotherEncodingIsReportedWithItsLine(String lineEnd) {
-    byte[] saved = TEXT.replace("\n", lineEnd).getBytes(Charset.forName("windows-1252"));
-
-    assertThatThrownBy(() -> ManifestText.decode(saved))
+    assertThatThrownBy(() -> Manifests.readBody(saved, Limits.DEFAULT))
         .isInstanceOf(ManifestInvalid.class)
-        .hasMessage(
-            "line 4: the byte 0xF6 is not UTF-8 (in the Windows code page 1252 it is 'ö'): save the"
-                + " file as UTF-8");
+        .hasMessageContainingAll("not UTF-8", "save the file as UTF-8");
   }
 
   @Test
   void utf16WithoutByteOrderMarkIsReported() {
-    assertThatThrownBy(() -> ManifestText.decode(TEXT.getBytes(StandardCharsets.UTF_16LE)))
+    assertThatThrownBy(
+            () ->
+                Manifests.read(
+                    TEXT.replace("ö", "o").replace("€", "").getBytes(StandardCharsets.UTF_16LE),
+                    Limits.DEFAULT))
         .hasMessageContaining("without a byte order mark");
   }
 

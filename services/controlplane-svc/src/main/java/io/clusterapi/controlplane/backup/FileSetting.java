@@ -1,10 +1,9 @@
 package io.clusterapi.controlplane.backup;
 
 import io.clusterapi.failure.PlainWords;
-import io.clusterapi.model.manifest.ManifestInvalid;
-import io.clusterapi.model.manifest.ManifestText;
+import io.clusterapi.text.TextFiles;
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -14,14 +13,14 @@ record FileSetting(String key, Path path) {
   /** Decodes the file as clusterctl does, which must derive the same key from a passphrase. */
   String text() {
     try {
-      return ManifestText.decode(Files.readAllBytes(path));
+      return TextFiles.read(path);
+    } catch (CharConversionException e) {
+      throw failure("cannot be read, because " + e.getMessage());
     } catch (IOException e) {
       throw failure(
           ("cannot be read (%s). Make sure that the file exists, and that controlplane-svc has"
                   + " permission to read it")
               .formatted(PlainWords.of(e)));
-    } catch (ManifestInvalid e) {
-      throw failure("is not valid text. Encode it in UTF-8");
     }
   }
 

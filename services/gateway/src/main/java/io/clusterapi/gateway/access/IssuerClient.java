@@ -6,6 +6,7 @@ import io.clusterapi.certificates.Tls;
 import io.clusterapi.http.WholeAnswer;
 import io.clusterapi.http.outbound.HttpClients;
 import io.clusterapi.http.outbound.OutboundClient;
+import io.clusterapi.text.TextFiles;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -24,8 +25,6 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -59,9 +58,7 @@ public final class IssuerClient implements SimpleGet {
 
   private static TrustOptions trust(String file) {
     try {
-      return TrustOptions.wrap(
-          Tls.trustManager(
-              Pem.certificates(Files.readString(Path.of(file), StandardCharsets.ISO_8859_1))));
+      return TrustOptions.wrap(Tls.trustManager(Pem.certificates(TextFiles.read(Path.of(file)))));
     } catch (IOException | PemException e) {
       throw new IllegalStateException(
           "capi.oidc.ca-file: cannot read certificates from " + file + " (" + e.getMessage() + ")",

@@ -2,6 +2,7 @@ package io.clusterapi.gateway.messaging;
 
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
+import io.clusterapi.text.TextFiles;
 import io.quarkus.kafka.client.runtime.KafkaRuntimeConfigProducer;
 import io.quarkus.runtime.ApplicationConfig;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -26,7 +27,8 @@ class KafkaClients {
     try {
       Map<String, Object> properties =
           new HashMap<>(
-              KafkaConnection.properties(key -> config.getOptionalValue(key, String.class)));
+              KafkaConnection.properties(
+                  TextFiles::read, key -> config.getOptionalValue(key, String.class)));
       properties.putAll(
           new KafkaRuntimeConfigProducer().createKafkaRuntimeConfig(config, application));
       return properties;

@@ -7,6 +7,7 @@ import io.clusterapi.loop.operation.OperationResult;
 import io.clusterapi.loop.operation.OperationTry;
 import io.clusterapi.machine.planning.state.MachineReason;
 import io.clusterapi.model.Mapper;
+import io.clusterapi.text.TextFiles;
 import io.clusterapi.workload.WorkloadClients;
 import io.clusterapi.workload.WorkloadConnection;
 import io.clusterapi.workload.api.WorkloadException;
@@ -19,7 +20,6 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -74,7 +74,7 @@ public class RemediationApi {
             LATER);
       }
       try (WorkloadConnection connection =
-          clients.connect("remediation", Files.readString(Path.of(kubeconfig.get())))) {
+          clients.connect("remediation", TextFiles.read(Path.of(kubeconfig.get())))) {
         action.run(connection.clonedObjects(), template, request);
       }
     } catch (WorkloadException e) {

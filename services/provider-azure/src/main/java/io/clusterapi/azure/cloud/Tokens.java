@@ -11,11 +11,12 @@ import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.part.Account;
 import io.clusterapi.provider.secret.KeptCredentials;
+import io.clusterapi.text.TextFiles;
 import io.smallrye.mutiny.Uni;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -249,7 +250,11 @@ public final class Tokens {
         .item(
             () -> {
               try {
-                return Files.readString(Path.of(path));
+                return TextFiles.read(Path.of(path));
+              } catch (CharConversionException e) {
+                throw missing(
+                    "The certificate at spec.certPath %s cannot be read: %s"
+                        .formatted(path, e.getMessage()));
               } catch (IOException e) {
                 throw missing("The certificate at spec.certPath %s cannot be read".formatted(path));
               }
@@ -285,7 +290,9 @@ public final class Tokens {
                             .fix(
                                 "set AZURE_FEDERATED_TOKEN_FILE or capi.azure.federated-token-file")));
     try {
-      return Files.readString(file).strip();
+      return TextFiles.read(file).strip();
+    } catch (CharConversionException e) {
+      throw missing("The federated token in %s cannot be read: %s".formatted(file, e.getMessage()));
     } catch (IOException e) {
       throw missing("The federated token in %s cannot be read".formatted(file));
     }

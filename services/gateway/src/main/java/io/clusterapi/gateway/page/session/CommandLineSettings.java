@@ -1,12 +1,10 @@
 package io.clusterapi.gateway.page.session;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.clusterapi.certificates.Pem;
 import io.clusterapi.certificates.PemException;
 import io.clusterapi.certificates.Signers;
+import io.clusterapi.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -51,9 +49,7 @@ public record CommandLineSettings(
   /** A file that is being replaced is no reason to fail: the client can name the CA itself. */
   private static List<X509Certificate> read(Optional<Path> file) {
     try {
-      return file.isEmpty()
-          ? List.of()
-          : Pem.certificates(Files.readString(file.get(), ISO_8859_1));
+      return file.isEmpty() ? List.of() : Pem.certificates(TextFiles.read(file.get()));
     } catch (IOException | PemException e) {
       return List.of();
     }

@@ -1,10 +1,11 @@
 package io.clusterapi.gateway.page.session;
 
+import io.clusterapi.failure.PlainWords;
 import io.clusterapi.gateway.access.OidcSettings;
 import io.clusterapi.gateway.access.SameOrigin;
+import io.clusterapi.text.TextFiles;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -74,9 +75,10 @@ public record SignInSettings(
 
   static String readSecret(Path file) {
     try {
-      return Files.readString(file).strip();
+      return TextFiles.read(file).strip();
     } catch (IOException e) {
-      throw new IllegalStateException("capi.oidc.client-secret-file: cannot read " + file, e);
+      throw new IllegalStateException(
+          "capi.oidc.client-secret-file: cannot read %s (%s)".formatted(file, PlainWords.of(e)), e);
     }
   }
 }
