@@ -150,6 +150,14 @@ class ArchitectureTest {
   }
 
   @Test
+  void noProductionFileHasMoreThanFiveHundredLines() {
+    assertThat(modules.stream().flatMap(module -> sourcesBelow(module + "/src/main/java").stream()))
+        .filteredOn(file -> read(file).lines().count() > 500)
+        .as("long files; give each of their jobs a class")
+        .isEmpty();
+  }
+
+  @Test
   void theGatewaysProductsDoNotUseEachOther() {
     slices()
         .matching("io.clusterapi.gateway.(http|page|host|plan|intake)..")
