@@ -78,16 +78,17 @@ public final class Template {
   private static void append(
       List<Node> nodes, Map<String, Optional<String>> values, StringBuilder out) {
     for (Node node : nodes) {
-      if (node instanceof Node.Text text) {
-        out.append(text.value());
-      } else if (node instanceof Node.Use use) {
-        List<String> arguments = new ArrayList<>();
-        for (List<Node> argument : use.arguments()) {
-          StringBuilder filled = new StringBuilder();
-          append(argument, values, filled);
-          arguments.add(filled.toString());
+      switch (node) {
+        case Node.Text(String text) -> out.append(text);
+        case Node.Use use -> {
+          List<String> arguments = new ArrayList<>();
+          for (List<Node> argument : use.arguments()) {
+            StringBuilder filled = new StringBuilder();
+            append(argument, values, filled);
+            arguments.add(filled.toString());
+          }
+          out.append(Operations.apply(use, values.get(use.name()).orElse(null), arguments));
         }
-        out.append(Operations.apply(use, values.get(use.name()).orElse(null), arguments));
       }
     }
   }
@@ -137,7 +138,10 @@ public final class Template {
     StringBuilder text = new StringBuilder();
     for (Node node : nodes) {
       text.append(
-          node instanceof Node.Use use ? "${" + use.name() + "}" : ((Node.Text) node).value());
+          switch (node) {
+            case Node.Text(String value) -> value;
+            case Node.Use use -> "${" + use.name() + "}";
+          });
     }
     return text.toString();
   }

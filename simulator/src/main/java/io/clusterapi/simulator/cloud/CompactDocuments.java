@@ -57,18 +57,18 @@ final class CompactDocuments {
   }
 
   private JsonNode node(JsonNode node) {
-    if (node instanceof Compact) {
-      return node;
-    } else if (node instanceof ObjectNode object) {
-      return object(object);
-    } else if (node instanceof ArrayNode array) {
-      List<JsonNode> items = new ArrayList<>(array.size());
-      array.forEach(item -> items.add(node(item)));
-      return new ArrayNode(JsonNodeFactory.instance, List.copyOf(items));
-    } else if (node instanceof TextNode text && text.textValue().length() <= LONGEST_SHARED_TEXT) {
-      return texts.computeIfAbsent(text.textValue(), t -> text);
-    }
-    return node;
+    return switch (node) {
+      case Compact _ -> node;
+      case ObjectNode object -> object(object);
+      case ArrayNode array -> {
+        List<JsonNode> items = new ArrayList<>(array.size());
+        array.forEach(item -> items.add(node(item)));
+        yield new ArrayNode(JsonNodeFactory.instance, List.copyOf(items));
+      }
+      case TextNode text when text.textValue().length() <= LONGEST_SHARED_TEXT ->
+          texts.computeIfAbsent(text.textValue(), _ -> text);
+      case null, default -> node;
+    };
   }
 
   private ObjectNode object(ObjectNode object) {

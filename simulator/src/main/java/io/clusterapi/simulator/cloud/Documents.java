@@ -38,22 +38,16 @@ public final class Documents {
   }
 
   private static JsonNode node(Object value) {
-    if (value instanceof JsonNode node) {
-      return node;
-    } else if (value instanceof String text) {
-      return JsonNodeFactory.instance.textNode(text);
-    } else if (value instanceof Integer number) {
-      return JsonNodeFactory.instance.numberNode(number);
-    } else if (value instanceof Long number) {
-      return JsonNodeFactory.instance.numberNode(number);
-    } else if (value instanceof Double number) {
-      return JsonNodeFactory.instance.numberNode(number);
-    } else if (value instanceof Boolean bool) {
-      return JsonNodeFactory.instance.booleanNode(bool);
-    } else if (value instanceof Collection<?> values) {
-      return arrayOf(values);
-    }
-    throw new IllegalArgumentException("no document form for " + value.getClass());
+    return switch (value) {
+      case JsonNode node -> node;
+      case String text -> JsonNodeFactory.instance.textNode(text);
+      case Integer number -> JsonNodeFactory.instance.numberNode(number);
+      case Long number -> JsonNodeFactory.instance.numberNode(number);
+      case Double number -> JsonNodeFactory.instance.numberNode(number);
+      case Boolean bool -> JsonNodeFactory.instance.booleanNode(bool);
+      case Collection<?> values -> arrayOf(values);
+      default -> throw new IllegalArgumentException("no document form for " + value.getClass());
+    };
   }
 
   /** The list at the field, made when it is missing. */

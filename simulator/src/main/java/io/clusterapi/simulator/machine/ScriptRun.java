@@ -165,29 +165,26 @@ final class ScriptRun {
   }
 
   private CompletionStage<Integer> command(Command command, Frame frame) {
-    if (command instanceof Simple simple) {
-      return simple(simple, frame);
-    }
-    if (command instanceof Pipe pipe) {
-      ByteArrayOutputStream between = new ByteArrayOutputStream();
-      return subshell(alone(pipe.from()), frame.with(frame.input(), between))
-          .thenCompose(
-              ignored ->
-                  subshell(alone(pipe.to()), frame.with(between.toByteArray(), frame.output())));
-    }
-    if (command instanceof Negation negation) {
-      return holds(alone(negation.command()), frame).thenApply(holds -> holds ? 1 : 0);
-    }
-    if (command instanceof If choice) {
-      return holds(choice.condition(), frame)
-          .thenCompose(holds -> steps(holds ? choice.then() : choice.otherwise(), 0, 0, frame));
-    }
-    if (command instanceof Loop loop) {
-      return loop(loop, 0, frame);
-    }
-    Definition definition = (Definition) command;
-    functions.put(definition.function(), definition.body());
-    return completedFuture(0);
+    return switch (command) {
+      case Simple simple -> simple(simple, frame);
+      case Pipe pipe -> {
+        ByteArrayOutputStream between = new ByteArrayOutputStream();
+        yield subshell(alone(pipe.from()), frame.with(frame.input(), between))
+            .thenCompose(
+                ignored ->
+                    subshell(alone(pipe.to()), frame.with(between.toByteArray(), frame.output())));
+      }
+      case Negation negation ->
+          holds(alone(negation.command()), frame).thenApply(holds -> holds ? 1 : 0);
+      case If choice ->
+          holds(choice.condition(), frame)
+              .thenCompose(holds -> steps(holds ? choice.then() : choice.otherwise(), 0, 0, frame));
+      case Loop loop -> loop(loop, 0, frame);
+      case Definition(String function, List<Step> body) -> {
+        functions.put(function, body);
+        yield completedFuture(0);
+      }
+    };
   }
 
   private static List<Step> alone(Command command) {
@@ -312,24 +309,26 @@ final class ScriptRun {
   }
 
   private CompletionStage<String> expand(Piece piece, Frame frame) {
-    if (piece instanceof Substitution substitution) {
-      ByteArrayOutputStream output = new ByteArrayOutputStream();
-      return subshell(substitution.steps(), frame.with(frame.input(), output))
-          .thenApply(
-              code -> {
-                substitutionCode = code;
-                return output.toString(UTF_8).replaceFirst("\\n+\\z", "");
-              });
-    }
-    if (piece instanceof Sum sum) {
-      String number = value(new Variable(sum.name(), false), frame);
-      if (!number.matches("-?\\d{1,18}")) {
-        throw broken("sh: " + sum.name() + " is no number");
+    return switch (piece) {
+      case Substitution substitution -> {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        yield subshell(substitution.steps(), frame.with(frame.input(), output))
+            .thenApply(
+                code -> {
+                  substitutionCode = code;
+                  return output.toString(UTF_8).replaceFirst("\\n+\\z", "");
+                });
       }
-      return completedFuture(Long.toString(Long.parseLong(number) + sum.amount()));
-    }
-    return completedFuture(
-        piece instanceof Variable variable ? value(variable, frame) : ((Text) piece).text());
+      case Sum sum -> {
+        String number = value(new Variable(sum.name(), false), frame);
+        if (!number.matches("-?\\d{1,18}")) {
+          throw broken("sh: " + sum.name() + " is no number");
+        }
+        yield completedFuture(Long.toString(Long.parseLong(number) + sum.amount()));
+      }
+      case Variable variable -> completedFuture(value(variable, frame));
+      case Text(String text) -> completedFuture(text);
+    };
   }
 
   private String value(Variable variable, Frame frame) {

@@ -67,9 +67,12 @@ final class ShellScript {
       return pieces.stream()
           .map(
               piece ->
-                  piece instanceof Variable variable
-                      ? variables.getOrDefault(variable.name(), "")
-                      : ((Text) piece).text())
+                  switch (piece) {
+                    case Text(String text) -> text;
+                    case Variable variable -> variables.getOrDefault(variable.name(), "");
+                    case Sum _, Substitution _ ->
+                        throw new IllegalStateException("not a word of a simple script");
+                  })
           .collect(Collectors.joining());
     }
   }

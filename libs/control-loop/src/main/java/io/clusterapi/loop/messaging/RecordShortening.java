@@ -61,20 +61,24 @@ final class RecordShortening {
   /** About the number of characters of a record, or of one of its values. */
   static long weigh(Object value) {
     long weight = 2;
-    if (value instanceof SpecificRecord record) {
-      for (Schema.Field field : record.getSchema().getFields()) {
-        weight += weigh(record.get(field.pos()));
+    switch (value) {
+      case SpecificRecord record -> {
+        for (Schema.Field field : record.getSchema().getFields()) {
+          weight += weigh(record.get(field.pos()));
+        }
       }
-    } else if (value instanceof List<?> list) {
-      for (Object item : list) {
-        weight += weigh(item);
+      case List<?> list -> {
+        for (Object item : list) {
+          weight += weigh(item);
+        }
       }
-    } else if (value instanceof Map<?, ?> map) {
-      for (Map.Entry<?, ?> entry : map.entrySet()) {
-        weight += weigh(entry.getKey()) + weigh(entry.getValue());
+      case Map<?, ?> map -> {
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+          weight += weigh(entry.getKey()) + weigh(entry.getValue());
+        }
       }
-    } else if (value instanceof String text) {
-      weight += text.length();
+      case String text -> weight += text.length();
+      case null, default -> {}
     }
     return weight;
   }

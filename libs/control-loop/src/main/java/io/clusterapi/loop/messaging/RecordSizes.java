@@ -75,12 +75,21 @@ public final class RecordSizes {
   /** A command or a state of these effects that exceeds the limit. */
   public static Optional<Excess> findExcess(List<Effect> effects) {
     for (Effect effect : effects) {
-      Optional<Excess> excess = Optional.empty();
-      if (effect instanceof Effect.Send send) {
-        excess = findExcess(send.topic(), send.command());
-      } else if (effect instanceof Effect.Publish publish) {
-        excess = findExcess(publish.topic(), publish.state());
-      }
+      Optional<Excess> excess =
+          switch (effect) {
+            case Effect.Send(String topic, SpecificRecord command) -> findExcess(topic, command);
+            case Effect.Publish(String topic, SpecificRecord state) -> findExcess(topic, state);
+            case Effect.Create _,
+                Effect.Update _,
+                Effect.Delete _,
+                Effect.Retract _,
+                Effect.Begin _,
+                Effect.Forget _,
+                Effect.Remember _,
+                Effect.DropRemains _,
+                Effect.Observe _ ->
+                Optional.empty();
+          };
       if (excess.isPresent()) {
         return excess;
       }

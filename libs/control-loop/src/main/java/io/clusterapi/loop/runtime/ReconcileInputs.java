@@ -58,39 +58,41 @@ record ReconcileInputs(
     Set<String> uids = new LinkedHashSet<>();
     boolean everything = anew;
     for (Input input : inputs) {
-      if (input instanceof Input.Committed committed && !committed.entry().isResource()) {
-        JournalEntry entry = committed.entry();
-        boolean held = fresh || state.wasReadWith(entry);
-        if (entry.change() != JournalEntry.Change.REMEMBERED) {
-          Input.Viewed viewed = new Input.Viewed(SharedEntries.toState(entry));
-          viewed(state, viewed, held, clusters, queue, replaced).ifPresent(changes::add);
-        } else if (!held) {
-          SharedEntries.remember(state, entry);
+      switch (input) {
+        case Input.Committed(JournalEntry entry) when !entry.isResource() -> {
+          boolean held = fresh || state.wasReadWith(entry);
+          if (entry.change() != JournalEntry.Change.REMEMBERED) {
+            Input.Viewed viewed = new Input.Viewed(SharedEntries.toState(entry));
+            viewed(state, viewed, held, clusters, queue, replaced).ifPresent(changes::add);
+          } else if (!held) {
+            SharedEntries.remember(state, entry);
+          }
         }
-      } else if (input instanceof Input.Committed committed) {
-        changes.addAll(taken(state, committed.entry(), fresh, clusters, replaced));
-        wakeReaders(state, committed.entry(), queue);
-      } else if (input instanceof Input.Viewed viewed) {
-        viewed(state, viewed, fresh, clusters, queue, replaced).ifPresent(changes::add);
-      } else if (input instanceof Input.SharedChange shared) {
-        changes.add(shared.change() instanceof JournalEntry entry ? typed(entry) : shared.change());
-      } else if (input instanceof Input.Noticed noticed) {
-        Object before = state.observations(noticed.observation().getClass()).get(noticed.key());
-        keep(replaced, before, noticed.observation());
-        state.notice(noticed.key(), noticed.observation());
-        changes.add(noticed.observation());
-      } else if (input instanceof Input.Ended ended) {
-        if (state.operations(ended.operation().intent().ownerUid()).stream()
-            .anyMatch(known -> known.id().equals(ended.operation().id()))) {
-          state.put(ended.operation());
-          changes.add(ended.operation());
+        case Input.Committed(JournalEntry entry) -> {
+          changes.addAll(taken(state, entry, fresh, clusters, replaced));
+          wakeReaders(state, entry, queue);
         }
-      } else if (input instanceof Input.Due due) {
-        uids.add(due.uid());
-      } else if (input instanceof Input.Left left) {
-        uids.addAll(left.objects().uids());
-      } else if (input instanceof Input.Replan) {
-        everything = true;
+        case Input.Viewed viewed ->
+            viewed(state, viewed, fresh, clusters, queue, replaced).ifPresent(changes::add);
+        case Input.SharedChange(Object change) ->
+            changes.add(change instanceof JournalEntry entry ? typed(entry) : change);
+        case Input.Noticed(String key, Object observation) -> {
+          Object before = state.observations(observation.getClass()).get(key);
+          keep(replaced, before, observation);
+          state.notice(key, observation);
+          changes.add(observation);
+        }
+        case Input.Ended ended -> {
+          if (state.operations(ended.operation().intent().ownerUid()).stream()
+              .anyMatch(known -> known.id().equals(ended.operation().id()))) {
+            state.put(ended.operation());
+            changes.add(ended.operation());
+          }
+        }
+        case Input.Due(String uid) -> uids.add(uid);
+        case Input.Left left -> uids.addAll(left.objects().uids());
+        case Input.Replan _ -> everything = true;
+        case Input.Commanded _, Input.Reload _ -> {}
       }
     }
     return new ReconcileInputs(changes, replaced, uids, everything);

@@ -21,16 +21,13 @@ final class ConstraintCheck {
 
   void check(List<Node> nodes) {
     for (Node node : nodes) {
-      if (node instanceof Node.Write write) {
-        check(write.pipe());
-      } else if (node instanceof Node.Include include) {
-        check(include.value());
-      } else if (node instanceof Node.If condition) {
-        check(condition.condition());
-      } else if (node instanceof Node.With with) {
-        check(with.value());
-      } else if (node instanceof Node.Range range) {
-        check(range.list());
+      switch (node) {
+        case Node.Write write -> check(write.pipe());
+        case Node.Include include -> check(include.value());
+        case Node.If condition -> check(condition.condition());
+        case Node.With with -> check(with.value());
+        case Node.Range range -> check(range.list());
+        case Node.Text _, Node.Break _, Node.Continue _ -> {}
       }
     }
   }

@@ -99,34 +99,40 @@ final class Evaluator {
   }
 
   private Flow run(Node node, Object dot) {
-    if (node instanceof Node.Text plain) {
-      write(plain.text());
-    } else if (node instanceof Node.Write write) {
-      Object value = evaluate(write.pipe(), dot);
-      if (write.pipe().variable().isEmpty()) {
-        write(write.pipe(), value);
+    return switch (node) {
+      case Node.Text(String text) -> {
+        write(text);
+        yield Flow.NEXT;
       }
-    } else if (node instanceof Node.Include include) {
-      include(include, dot);
-    } else if (node instanceof Node.If condition) {
-      int declared = variables.size();
-      boolean holds = Values.isTrue(evaluate(condition.condition(), dot));
-      Flow flow = run(holds ? condition.then() : condition.otherwise(), dot);
-      dropVariablesAbove(declared);
-      return flow;
-    } else if (node instanceof Node.With with) {
-      int declared = variables.size();
-      Object value = evaluate(with.value(), dot);
-      Flow flow = Values.isTrue(value) ? run(with.then(), value) : run(with.otherwise(), dot);
-      dropVariablesAbove(declared);
-      return flow;
-    } else if (node instanceof Node.Range range) {
-      return range(range, dot);
-    } else {
-      return node instanceof Node.Break ? Flow.BREAK : Flow.CONTINUE;
-    }
-
-    return Flow.NEXT;
+      case Node.Write(Pipe pipe) -> {
+        Object value = evaluate(pipe, dot);
+        if (pipe.variable().isEmpty()) {
+          write(pipe, value);
+        }
+        yield Flow.NEXT;
+      }
+      case Node.Include include -> {
+        include(include, dot);
+        yield Flow.NEXT;
+      }
+      case Node.If condition -> {
+        int declared = variables.size();
+        boolean holds = Values.isTrue(evaluate(condition.condition(), dot));
+        Flow flow = run(holds ? condition.then() : condition.otherwise(), dot);
+        dropVariablesAbove(declared);
+        yield flow;
+      }
+      case Node.With with -> {
+        int declared = variables.size();
+        Object value = evaluate(with.value(), dot);
+        Flow flow = Values.isTrue(value) ? run(with.then(), value) : run(with.otherwise(), dot);
+        dropVariablesAbove(declared);
+        yield flow;
+      }
+      case Node.Range range -> range(range, dot);
+      case Node.Break _ -> Flow.BREAK;
+      case Node.Continue _ -> Flow.CONTINUE;
+    };
   }
 
   private void include(Node.Include include, Object dot) {
@@ -228,11 +234,11 @@ final class Evaluator {
         .flatMap(command -> command.values().stream())
         .flatMap(
             value ->
-                value instanceof Value.Inner inner
-                    ? paths(inner.pipe())
-                    : Stream.of(value)
-                        .filter(Value.Path.class::isInstance)
-                        .map(path -> describe(path)));
+                switch (value) {
+                  case Value.Inner inner -> paths(inner.pipe());
+                  case Value.Path path -> Stream.of(describe(path));
+                  case Value.Literal _, Value.Function _ -> Stream.empty();
+                });
   }
 
   /** {@code and} and {@code or} stop at the first argument that decides the result. */
@@ -250,15 +256,16 @@ final class Evaluator {
 
   private Object evaluate(Value value, Object dot, int line) {
     budget.spend(Budget.NODE);
-    if (value instanceof Value.Literal literal) {
-      return literal.value();
-    } else if (value instanceof Value.Path path) {
-      Object start = path.start().equals(".") ? dot : findVariable(path.start(), line).value()[0];
-      return selectFields(start, path.start(), path.fields(), line);
-    } else if (value instanceof Value.Inner inner) {
-      return selectFields(evaluate(inner.pipe(), dot), "(...)", inner.fields(), line);
-    }
-    return Functions.call(((Value.Function) value).name(), List.of(), line, budget);
+    return switch (value) {
+      case Value.Literal literal -> literal.value();
+      case Value.Path path -> {
+        Object start = path.start().equals(".") ? dot : findVariable(path.start(), line).value()[0];
+        yield selectFields(start, path.start(), path.fields(), line);
+      }
+      case Value.Inner(Pipe pipe, List<String> fields) ->
+          selectFields(evaluate(pipe, dot), "(...)", fields, line);
+      case Value.Function(String name) -> Functions.call(name, List.of(), line, budget);
+    };
   }
 
   /** An absent field has no value, and neither has a field below it, as in Go. */
@@ -298,12 +305,15 @@ final class Evaluator {
   }
 
   private static String describe(Value value) {
-    if (value instanceof Value.Path path) {
-      String fields = String.join(".", path.fields());
-      return path.start().equals(".")
-          ? "." + fields
-          : path.start() + (fields.isEmpty() ? "" : "." + fields);
-    }
-    return value instanceof Value.Function function ? function.name() : "a value";
+    return switch (value) {
+      case Value.Path path -> {
+        String fields = String.join(".", path.fields());
+        yield path.start().equals(".")
+            ? "." + fields
+            : path.start() + (fields.isEmpty() ? "" : "." + fields);
+      }
+      case Value.Function(String name) -> name;
+      case Value.Literal _, Value.Inner _ -> "a value";
+    };
   }
 }

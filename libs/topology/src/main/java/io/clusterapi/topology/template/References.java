@@ -16,22 +16,25 @@ final class References {
 
   void collect(List<Node> nodes, boolean dotIsRoot) {
     for (Node node : nodes) {
-      if (node instanceof Node.Write write) {
-        collect(write.pipe(), dotIsRoot);
-      } else if (node instanceof Node.Include include) {
-        collect(include.value(), dotIsRoot);
-      } else if (node instanceof Node.If condition) {
-        collect(condition.condition(), dotIsRoot);
-        collect(condition.then(), dotIsRoot);
-        collect(condition.otherwise(), dotIsRoot);
-      } else if (node instanceof Node.With with) {
-        collect(with.value(), dotIsRoot);
-        collect(with.then(), false);
-        collect(with.otherwise(), dotIsRoot);
-      } else if (node instanceof Node.Range range) {
-        collect(range.list(), dotIsRoot);
-        collect(range.then(), false);
-        collect(range.otherwise(), dotIsRoot);
+      switch (node) {
+        case Node.Write write -> collect(write.pipe(), dotIsRoot);
+        case Node.Include include -> collect(include.value(), dotIsRoot);
+        case Node.If condition -> {
+          collect(condition.condition(), dotIsRoot);
+          collect(condition.then(), dotIsRoot);
+          collect(condition.otherwise(), dotIsRoot);
+        }
+        case Node.With with -> {
+          collect(with.value(), dotIsRoot);
+          collect(with.then(), false);
+          collect(with.otherwise(), dotIsRoot);
+        }
+        case Node.Range range -> {
+          collect(range.list(), dotIsRoot);
+          collect(range.then(), false);
+          collect(range.otherwise(), dotIsRoot);
+        }
+        case Node.Text _, Node.Break _, Node.Continue _ -> {}
       }
     }
   }
@@ -39,12 +42,14 @@ final class References {
   private void collect(Pipe pipe, boolean dotIsRoot) {
     for (Command command : pipe.commands()) {
       for (Value value : command.values()) {
-        if (value instanceof Value.Inner inner) {
-          collect(inner.pipe(), dotIsRoot);
-        } else if (value instanceof Value.Path path
-            && !path.fields().isEmpty()
-            && (path.start().equals("$") || (path.start().equals(".") && dotIsRoot))) {
-          names.putIfAbsent(path.fields().get(0), command.line());
+        switch (value) {
+          case Value.Inner inner -> collect(inner.pipe(), dotIsRoot);
+          case Value.Path(String start, List<String> fields) -> {
+            if (!fields.isEmpty() && (start.equals("$") || (start.equals(".") && dotIsRoot))) {
+              names.putIfAbsent(fields.getFirst(), command.line());
+            }
+          }
+          case Value.Literal _, Value.Function _ -> {}
         }
       }
     }

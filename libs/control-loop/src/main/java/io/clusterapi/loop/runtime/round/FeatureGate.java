@@ -27,12 +27,19 @@ final class FeatureGate {
    */
   void check(List<Effect> effects, WorkingSnapshot snapshot) {
     for (Effect effect : effects) {
-      if (effect instanceof Effect.Create create) {
-        check(create.resource(), snapshot);
-      } else if (effect instanceof Effect.Update update) {
-        check(update.resource(), snapshot);
-      } else if (effect instanceof Effect.Send send) {
-        refuse(switchedOff.findCommand(send.command().getSchema().getName()));
+      switch (effect) {
+        case Effect.Create create -> check(create.resource(), snapshot);
+        case Effect.Update update -> check(update.resource(), snapshot);
+        case Effect.Send send ->
+            refuse(switchedOff.findCommand(send.command().getSchema().getName()));
+        case Effect.Delete _,
+            Effect.Publish _,
+            Effect.Retract _,
+            Effect.Begin _,
+            Effect.Forget _,
+            Effect.Remember _,
+            Effect.DropRemains _,
+            Effect.Observe _ -> {}
       }
     }
   }

@@ -425,11 +425,19 @@ public final class PlanningRound {
 
   /** The UID of the object that an effect updates or deletes. */
   private static Optional<String> findTarget(Effect effect) {
-    if (effect instanceof Effect.Update update) {
-      return Optional.ofNullable(update.resource().getMetadata().getUid());
-    }
-    return effect instanceof Effect.Delete delete
-        ? Optional.ofNullable(delete.resource().getMetadata().getUid())
-        : Optional.empty();
+    return switch (effect) {
+      case Effect.Update update -> Optional.ofNullable(update.resource().getMetadata().getUid());
+      case Effect.Delete delete -> Optional.ofNullable(delete.resource().getMetadata().getUid());
+      case Effect.Create _,
+          Effect.Send _,
+          Effect.Publish _,
+          Effect.Retract _,
+          Effect.Begin _,
+          Effect.Forget _,
+          Effect.Remember _,
+          Effect.DropRemains _,
+          Effect.Observe _ ->
+          Optional.empty();
+    };
   }
 }

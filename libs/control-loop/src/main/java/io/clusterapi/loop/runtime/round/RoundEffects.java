@@ -112,41 +112,47 @@ final class RoundEffects {
   }
 
   private List<Change> carryOut(Effect effect, String cause) {
-    if (effect instanceof Effect.Create create) {
-      return recordChange(snapshot.create(create.resource()), create.because(), cause);
-    }
-    if (effect instanceof Effect.Update update) {
-      Optional<LoadedObject> before = snapshot.held(update.resource().getMetadata().getUid());
-      return recordChange(before, snapshot.update(update.resource()), update.because(), cause);
-    }
-    if (effect instanceof Effect.Delete delete) {
-      String uid = delete.resource().getMetadata().getUid();
-      // An object that deletes itself is planned once more, as one that is being deleted.
-      return delete(uid, Origin.PLANNER, delete.because(), uid.equals(cause) ? "" : cause);
-    }
-    if (effect instanceof Effect.Send send) {
-      send(send);
-    } else if (effect instanceof Effect.Publish publish) {
-      return publish(publish, cause);
-    } else if (effect instanceof Effect.Retract retract) {
-      return retract(retract, cause);
-    } else if (effect instanceof Effect.Begin begin) {
-      begin(begin);
-    } else if (effect instanceof Effect.Forget forget) {
-      snapshot.forget(forget.operationId());
-    } else if (effect instanceof Effect.Remember remember) {
-      String uid = remember.owner().getMetadata().getUid();
-      if (snapshot.remember(uid, remember.memory()) && !uid.equals(cause)) {
-        return List.of(new Change(remember.owner(), cause));
+    return switch (effect) {
+      case Effect.Create create ->
+          recordChange(snapshot.create(create.resource()), create.because(), cause);
+      case Effect.Update update -> {
+        Optional<LoadedObject> before = snapshot.held(update.resource().getMetadata().getUid());
+        yield recordChange(before, snapshot.update(update.resource()), update.because(), cause);
       }
-    } else if (effect instanceof Effect.DropRemains drop) {
-      snapshot.droppedRemains().add(drop.uid());
-    } else if (effect instanceof Effect.Observe observe) {
-      watchRequests
-          .computeIfAbsent(observe.ownerUid(), uid -> new LinkedHashMap<>())
-          .put(observe.what(), observe.watchRequest());
-    }
-    return List.of();
+      case Effect.Delete delete -> {
+        String uid = delete.resource().getMetadata().getUid();
+        // An object that deletes itself is planned once more, as one that is being deleted.
+        yield delete(uid, Origin.PLANNER, delete.because(), uid.equals(cause) ? "" : cause);
+      }
+      case Effect.Send send -> {
+        send(send);
+        yield List.of();
+      }
+      case Effect.Publish publish -> publish(publish, cause);
+      case Effect.Retract retract -> retract(retract, cause);
+      case Effect.Begin begin -> {
+        begin(begin);
+        yield List.of();
+      }
+      case Effect.Forget(String operationId) -> {
+        snapshot.forget(operationId);
+        yield List.of();
+      }
+      case Effect.Remember(HasMetadata owner, Object memory) -> {
+        String uid = owner.getMetadata().getUid();
+        yield snapshot.remember(uid, memory) && !uid.equals(cause)
+            ? List.of(new Change(owner, cause))
+            : List.of();
+      }
+      case Effect.DropRemains(String uid) -> {
+        snapshot.droppedRemains().add(uid);
+        yield List.of();
+      }
+      case Effect.Observe(String ownerUid, String what, Object watchRequest) -> {
+        watchRequests.computeIfAbsent(ownerUid, _ -> new LinkedHashMap<>()).put(what, watchRequest);
+        yield List.of();
+      }
+    };
   }
 
   /** The only place in which a round deletes an object. */

@@ -192,20 +192,21 @@ public final class CloneSpec {
         .text("operation", "add")
         .open("device", "VirtualVmxnet3")
         .text("key", key);
-    if (network instanceof Placement.Port port) {
-      xml.open("backing", "VirtualEthernetCardDistributedVirtualPortBackingInfo")
-          .open("port")
-          .text("switchUuid", port.switchUuid())
-          .text("portgroupKey", port.portgroupKey())
-          .close("port");
-    } else if (network instanceof Placement.Segment segment) {
-      xml.open("backing", "VirtualEthernetCardOpaqueNetworkBackingInfo")
-          .text("opaqueNetworkId", segment.id())
-          .text("opaqueNetworkType", segment.type());
-    } else if (network instanceof Placement.PortGroup group) {
-      xml.open("backing", "VirtualEthernetCardNetworkBackingInfo")
-          .text("deviceName", group.name())
-          .reference("network", group.object());
+    switch (network) {
+      case Placement.Port port ->
+          xml.open("backing", "VirtualEthernetCardDistributedVirtualPortBackingInfo")
+              .open("port")
+              .text("switchUuid", port.switchUuid())
+              .text("portgroupKey", port.portgroupKey())
+              .close("port");
+      case Placement.Segment segment ->
+          xml.open("backing", "VirtualEthernetCardOpaqueNetworkBackingInfo")
+              .text("opaqueNetworkId", segment.id())
+              .text("opaqueNetworkType", segment.type());
+      case Placement.PortGroup group ->
+          xml.open("backing", "VirtualEthernetCardNetworkBackingInfo")
+              .text("deviceName", group.name())
+              .reference("network", group.object());
     }
     xml.close("backing")
         .text("addressType", device.mac() == null ? null : "manual")
