@@ -21,6 +21,10 @@
     <module>libs/planning</module>
     <module>libs/resource-model</module>
     <module>libs/provider-catalog</module>
+    <module>libs/rollout</module>
+    <module>libs/waiting</module>
+    <module>libs/safety</module>
+    <module>libs/archive</module>
     <module>libs/topology</module>
     <module>deploy/embedded</module>
     <module>libs/postgres-client</module>
@@ -175,7 +179,7 @@
          Tests with the tag "real" need a container engine: e2e/real-lane runs them. -->
     <test.classes>
       io/clusterapi/model/**/*Test, io/clusterapi/schemas/**/*Test, io/clusterapi/topology/**/*Test,
-      **/planning/**/*Test, **/lifecycle/*Test, **/loop/plan/*Test, **/provider/part/*Test,
+      io/clusterapi/safety/*Test, **/planning/**/*Test, **/lifecycle/*Test, **/loop/plan/*Test, **/provider/part/*Test,
       ArchitectureTest, AgentTargetsTest, LifeTest, SeedsTest, MachineServiceTest,
       CompatibilityTest, PlantedBreaksTest, DeletionPrimitivesTest, HelmPrimitiveTest
     </test.classes>
@@ -239,6 +243,10 @@
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-model</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-rollout</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-waiting</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-safety</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.clusterapi</groupId><artifactId>capi-archive</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-topology</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -5,6 +5,10 @@
   <artifactId>capi-clusterctl</artifactId>
   <name>clusterctl</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-archive</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-safety</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-waiting</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-rollout</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-failure</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>

@@ -5,6 +5,8 @@
   <artifactId>capi-local</artifactId>
   <name>Local launcher</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-archive</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-waiting</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-failure</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>

@@ -5,6 +5,7 @@
   <artifactId>capi-control-loop</artifactId>
   <name>Control loop</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-rollout</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-failure</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>

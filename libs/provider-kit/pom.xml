@@ -5,6 +5,7 @@
   <artifactId>capi-provider-kit</artifactId>
   <name>Provider kit</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-rollout</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId></dependency>
     <!-- For WorkloadNodes. The other providers do not carry a Kubernetes client. -->

@@ -5,6 +5,7 @@
   <artifactId>capi-resource-http</artifactId>
   <name>Resource HTTP</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-rollout</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-model</artifactId></dependency>

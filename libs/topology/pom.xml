@@ -5,6 +5,7 @@
   <artifactId>capi-topology</artifactId>
   <name>Topology</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-rollout</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-planning</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-provider-catalog</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-model</artifactId></dependency>

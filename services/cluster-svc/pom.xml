@@ -5,6 +5,8 @@
   <artifactId>capi-cluster-svc</artifactId>
   <name>cluster-svc</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-safety</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-waiting</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-topology</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-workload-client</artifactId></dependency>

@@ -5,6 +5,9 @@
   <artifactId>capi-controlplane-svc</artifactId>
   <name>controlplane-svc</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-archive</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-safety</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-waiting</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><scope>provided</scope></dependency>

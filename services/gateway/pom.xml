@@ -5,6 +5,8 @@
   <artifactId>capi-gateway</artifactId>
   <name>gateway</name>
   <dependencies>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-safety</artifactId></dependency>
+    <dependency><groupId>io.clusterapi</groupId><artifactId>capi-waiting</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-text</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-certificates</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-schemas</artifactId></dependency>

@@ -9,7 +9,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.order.Orders;
-import io.clusterapi.model.safety.ClusterGuards;
+import io.clusterapi.safety.ClusterGuards;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.time.Instant;
 import java.util.Comparator;

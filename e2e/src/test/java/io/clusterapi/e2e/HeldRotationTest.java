@@ -9,7 +9,7 @@ import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
-import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.rollout.ClusterRollout;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

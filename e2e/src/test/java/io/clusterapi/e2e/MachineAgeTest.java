@@ -9,7 +9,7 @@ import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
-import io.clusterapi.model.rollout.MachineRefresh;
+import io.clusterapi.rollout.MachineRefresh;
 import io.clusterapi.simulation.Simulation;
 import java.io.IOException;
 import java.time.Duration;

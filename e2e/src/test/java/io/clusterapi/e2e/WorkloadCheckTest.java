@@ -14,7 +14,7 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.cluster.Bundle;
-import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.rollout.ClusterRollout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,8 +9,8 @@ import io.clusterapi.clusterctl.Kubeconfig;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.Values;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.check.Clearance;
-import io.clusterapi.model.rollout.ImagePin;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.rollout.Clearance;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,7 +101,7 @@ public final class PatchedFleet {
   }
 
   private int countPinned() throws SQLException {
-    return probe.countAnnotatedClusters(ImagePin.ANNOTATION, "\"images\"");
+    return probe.countAnnotatedClusters(RolloutAnnotations.IMAGE_PIN, "\"images\"");
   }
 
   private static void pauseDns(ApiClient workload, boolean paused) {

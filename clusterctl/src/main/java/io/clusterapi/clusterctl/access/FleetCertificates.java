@@ -2,7 +2,7 @@ package io.clusterapi.clusterctl.access;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.TextTable;
-import io.clusterapi.model.safety.CertificateEnd;
+import io.clusterapi.safety.CertificateEnd;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

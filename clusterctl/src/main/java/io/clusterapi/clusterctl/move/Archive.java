@@ -1,19 +1,19 @@
 package io.clusterapi.clusterctl.move;
 
-import static io.clusterapi.model.archive.ArchiveWriter.INDEX;
-import static io.clusterapi.model.archive.ArchiveWriter.INSTALLATION;
-import static io.clusterapi.model.archive.ArchiveWriter.SALT;
+import static io.clusterapi.archive.ArchiveWriter.INDEX;
+import static io.clusterapi.archive.ArchiveWriter.INSTALLATION;
+import static io.clusterapi.archive.ArchiveWriter.SALT;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.clusterapi.archive.ArchiveCipher;
+import io.clusterapi.archive.ArchiveIndex;
+import io.clusterapi.archive.ArchiveWriter;
+import io.clusterapi.archive.InstallationFiles;
+import io.clusterapi.archive.Pages;
 import io.clusterapi.clusterctl.DraftFile;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.ArchiveCipher;
-import io.clusterapi.model.archive.ArchiveIndex;
-import io.clusterapi.model.archive.ArchiveWriter;
-import io.clusterapi.model.archive.InstallationFiles;
-import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import java.io.IOException;

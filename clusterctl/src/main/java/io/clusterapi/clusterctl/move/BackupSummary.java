@@ -1,8 +1,8 @@
 package io.clusterapi.clusterctl.move;
 
+import io.clusterapi.archive.InstallationFiles;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.InstallationFiles;
 import io.clusterapi.model.move.MoveEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;

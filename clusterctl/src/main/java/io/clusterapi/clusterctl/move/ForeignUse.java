@@ -1,8 +1,8 @@
 package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.archive.Pages;
 import io.clusterapi.model.Kinds;
-import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
 import java.util.List;

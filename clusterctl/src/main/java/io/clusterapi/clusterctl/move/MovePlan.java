@@ -2,9 +2,9 @@ package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.archive.ArchiveIndex;
 import io.clusterapi.model.AccessKinds;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.archive.ArchiveIndex;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
 import java.util.ArrayDeque;

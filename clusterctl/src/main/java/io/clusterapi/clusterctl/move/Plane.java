@@ -1,6 +1,7 @@
 package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.archive.Pages;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.clusterctl.Failure;
@@ -8,7 +9,6 @@ import io.clusterapi.clusterctl.install.PlaneLevel;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
-import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.feature.Features;
 import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.Finding;

@@ -1,10 +1,10 @@
 package io.clusterapi.clusterctl.move;
 
+import io.clusterapi.archive.BackupSession;
+import io.clusterapi.archive.BackupSource;
+import io.clusterapi.archive.InstallationFiles;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.BackupSession;
-import io.clusterapi.model.archive.BackupSource;
-import io.clusterapi.model.archive.InstallationFiles;
 import io.clusterapi.model.move.BackupParticipant;
 import java.nio.file.Files;
 import java.nio.file.Path;

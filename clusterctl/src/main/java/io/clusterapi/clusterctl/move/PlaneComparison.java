@@ -1,9 +1,9 @@
 package io.clusterapi.clusterctl.move;
 
+import io.clusterapi.archive.Pages;
 import io.clusterapi.clusterctl.OperationObjects;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
-import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.move.CloudAccount;
 import io.clusterapi.model.move.CloudSearch;

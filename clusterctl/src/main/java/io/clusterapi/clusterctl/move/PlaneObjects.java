@@ -1,8 +1,8 @@
 package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.archive.Pages;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.move.MoveEntry;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.archive.ArchiveIndex;
+import io.clusterapi.archive.Pages;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.ArchiveIndex;
-import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.HeldCluster;

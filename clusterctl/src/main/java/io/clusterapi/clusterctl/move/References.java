@@ -7,7 +7,7 @@ import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.UsedObject;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;
-import io.clusterapi.model.rollout.StageMember;
+import io.clusterapi.rollout.StageMember;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Map;

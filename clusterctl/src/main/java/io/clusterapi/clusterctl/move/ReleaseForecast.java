@@ -1,9 +1,9 @@
 package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.archive.Pages;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.Pages;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.Difference;
 import io.clusterapi.model.move.Difference.Type;

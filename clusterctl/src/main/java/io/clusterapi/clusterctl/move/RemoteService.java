@@ -1,10 +1,10 @@
 package io.clusterapi.clusterctl.move;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.archive.RemoteBackups;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.RemoteBackups;
 import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.Finding;
 import io.clusterapi.model.move.Move;

@@ -15,7 +15,7 @@ import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
 import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.rollout.Standing;
+import io.clusterapi.rollout.Standing;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.HashMap;
 import java.util.List;

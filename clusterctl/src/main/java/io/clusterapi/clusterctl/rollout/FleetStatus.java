@@ -1,9 +1,9 @@
 package io.clusterapi.clusterctl.rollout;
 
-import io.clusterapi.model.rollout.PolicyState;
-import io.clusterapi.model.rollout.PolicyState.State;
-import io.clusterapi.model.rollout.RolloutStates;
-import io.clusterapi.model.rollout.Standing;
+import io.clusterapi.rollout.PolicyState;
+import io.clusterapi.rollout.PolicyState.State;
+import io.clusterapi.rollout.RolloutStates;
+import io.clusterapi.rollout.Standing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.clusterapi.clusterctl.rollout;
 
 import io.clusterapi.model.rollout.MaintenanceCalendar;
-import io.clusterapi.model.rollout.Standing;
+import io.clusterapi.rollout.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ApiFailure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.check.CheckRequest;
-import io.clusterapi.model.rollout.RolloutStates;
+import io.clusterapi.rollout.RolloutStates;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicyStatus;
 import io.clusterapi.model.rollout.RolloutControls;
-import io.clusterapi.model.rollout.Standing;
+import io.clusterapi.rollout.Standing;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

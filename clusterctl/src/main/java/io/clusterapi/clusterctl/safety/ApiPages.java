@@ -7,7 +7,7 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.safety.SafetySurvey;
+import io.clusterapi.safety.SafetySurvey;
 import java.net.URLEncoder;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,13 +1,13 @@
 package io.clusterapi.clusterctl.safety;
 
 import io.clusterapi.clusterctl.TextTable;
-import io.clusterapi.model.safety.BackupSafety;
-import io.clusterapi.model.safety.OutdatedReport;
-import io.clusterapi.model.safety.SafetyReport;
-import io.clusterapi.model.safety.SafetyReport.Check;
-import io.clusterapi.model.safety.SafetyReport.Finding;
-import io.clusterapi.model.safety.SafetyReport.Row;
-import io.clusterapi.model.safety.Verdict;
+import io.clusterapi.safety.BackupSafety;
+import io.clusterapi.safety.OutdatedReport;
+import io.clusterapi.safety.SafetyReport;
+import io.clusterapi.safety.SafetyReport.Check;
+import io.clusterapi.safety.SafetyReport.Finding;
+import io.clusterapi.safety.SafetyReport.Row;
+import io.clusterapi.safety.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

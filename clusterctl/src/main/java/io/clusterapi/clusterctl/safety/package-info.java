@@ -1,2 +1,2 @@
-/** Reads and prints the report on a fleet's safety. The judgement is in resource-model. */
+/** Reads and prints the report on a fleet's safety. The judgement is in libs/safety. */
 package io.clusterapi.clusterctl.safety;

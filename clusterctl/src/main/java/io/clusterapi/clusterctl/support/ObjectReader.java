@@ -9,7 +9,7 @@ import io.clusterapi.clusterctl.waiting.ApiWaitSource;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.waiting.WaitSource;
+import io.clusterapi.waiting.WaitSource;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

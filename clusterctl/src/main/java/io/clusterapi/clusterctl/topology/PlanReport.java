@@ -2,7 +2,7 @@ package io.clusterapi.clusterctl.topology;
 
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.WorkerKind;
-import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.rollout.ClusterRollout;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.UpgradeSteps;
 import io.clusterapi.topology.proposal.PlannedCluster;

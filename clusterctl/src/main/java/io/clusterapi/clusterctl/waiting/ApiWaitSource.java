@@ -3,7 +3,7 @@ package io.clusterapi.clusterctl.waiting;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.ApiFailure;
-import io.clusterapi.model.waiting.WaitSource;
+import io.clusterapi.waiting.WaitSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

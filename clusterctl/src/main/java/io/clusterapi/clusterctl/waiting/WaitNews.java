@@ -1,8 +1,8 @@
 package io.clusterapi.clusterctl.waiting;
 
-import io.clusterapi.model.waiting.Cause;
-import io.clusterapi.model.waiting.Need;
-import io.clusterapi.model.waiting.Wait;
+import io.clusterapi.waiting.Cause;
+import io.clusterapi.waiting.Need;
+import io.clusterapi.waiting.Wait;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

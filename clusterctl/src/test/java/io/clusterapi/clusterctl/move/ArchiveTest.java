@@ -2,8 +2,8 @@ package io.clusterapi.clusterctl.move;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.archive.ArchiveWriter;
 import io.clusterapi.clusterctl.Failure;
-import io.clusterapi.model.archive.ArchiveWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

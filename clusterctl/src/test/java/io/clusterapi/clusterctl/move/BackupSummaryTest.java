@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.archive.ArchiveWriter;
+import io.clusterapi.archive.InstallationFiles;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.ArchiveWriter;
-import io.clusterapi.model.archive.InstallationFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,9 +14,8 @@ import io.clusterapi.model.operations.Protection;
 import io.clusterapi.model.order.Orders;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.RolloutControls;
-import io.clusterapi.model.rollout.RolloutWait;
-import io.clusterapi.model.rollout.StageMember;
-import io.clusterapi.model.rollout.Standing;
+import io.clusterapi.rollout.RolloutWait;
+import io.clusterapi.rollout.Standing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -243,7 +242,7 @@ class OperationsMoveTest {
         .put("uid", item(source, key).entry().uid());
     MovingObjects.annotate(
         find(source, "Cluster team/web"),
-        StageMember.ANNOTATION,
+        RolloutAnnotations.STAGE,
         "{\"stages\":{\"ops/all\":\"prod\"}}");
 
     move(wholeNamespace ? List.of() : WEB);

@@ -2,14 +2,14 @@ package io.clusterapi.clusterctl.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.model.safety.OutdatedReport;
-import io.clusterapi.model.safety.OutdatedReport.Urgency;
-import io.clusterapi.model.safety.SafetyReport;
-import io.clusterapi.model.safety.SafetyReport.Cell;
-import io.clusterapi.model.safety.SafetyReport.Check;
-import io.clusterapi.model.safety.SafetyReport.Finding;
-import io.clusterapi.model.safety.SafetyReport.Row;
-import io.clusterapi.model.safety.Verdict;
+import io.clusterapi.safety.OutdatedReport;
+import io.clusterapi.safety.OutdatedReport.Urgency;
+import io.clusterapi.safety.SafetyReport;
+import io.clusterapi.safety.SafetyReport.Cell;
+import io.clusterapi.safety.SafetyReport.Check;
+import io.clusterapi.safety.SafetyReport.Finding;
+import io.clusterapi.safety.SafetyReport.Row;
+import io.clusterapi.safety.Verdict;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterapi.clusterctl.move;
 
-import io.clusterapi.model.archive.ArchiveCipher;
+import io.clusterapi.archive.ArchiveCipher;
 import java.nio.file.Path;
 
 /** Gives the fuzz target access to this package. */

@@ -50,13 +50,17 @@ class ArchitectureTest {
   private static final Set<String> WITHOUT_QUARKUS =
       Set.of(
           "schemas",
+          "libs/archive",
           "libs/failure",
           "libs/mirror",
           "libs/planning",
           "libs/postgres-client",
           "libs/resource-model",
+          "libs/rollout",
+          "libs/safety",
           "libs/text",
           "libs/topology",
+          "libs/waiting",
           "libs/workload-client",
           "clusterctl",
           "simulator");
@@ -276,7 +280,14 @@ class ArchitectureTest {
         .that(
             describe("are the simulation", type -> moduleOf.get(type.getName()).equals(SIMULATION)))
         .should()
-        .dependOnClassesThat(PLANNING.or(resideInAnyPackage("io.clusterapi.model..")))
+        .dependOnClassesThat(
+            PLANNING.or(
+                resideInAnyPackage(
+                    "io.clusterapi.model..",
+                    "io.clusterapi.rollout..",
+                    "io.clusterapi.waiting..",
+                    "io.clusterapi.safety..",
+                    "io.clusterapi.archive..")))
         .because("a second runtime with decisions of its own could pass where the product fails")
         .check(classes);
     assertThat(modules)

@@ -15,7 +15,7 @@ import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.Protection;
-import io.clusterapi.model.rollout.UninstallGuard;
+import io.clusterapi.rollout.UninstallGuard;
 import io.clusterapi.simulation.replacement.HelmStub;
 import io.clusterapi.simulator.http.Charts;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,8 +1,8 @@
 package io.clusterapi.e2e.documents;
 
-import io.clusterapi.model.waiting.Cause;
-import io.clusterapi.model.waiting.ReasonCatalog;
-import io.clusterapi.model.waiting.ReasonCatalog.Entry;
+import io.clusterapi.waiting.Cause;
+import io.clusterapi.waiting.ReasonCatalog;
+import io.clusterapi.waiting.ReasonCatalog.Entry;
 
 /** Writes docs/reference/reasons.md. */
 final class ReasonsPage {
@@ -11,7 +11,7 @@ final class ReasonsPage {
       # Reasons
 
       This page lists the reasons that appear in conditions, events and failed operations. \
-      It is generated from [the catalog](../../libs/resource-model/src/main/resources/reasons).
+      It is generated from [the catalog](../../libs/waiting/src/main/resources/reasons).
 
       - **Cause** is reported as [what a cluster is waiting for](../guide/waiting.md) when this reason blocks the cluster. \
       A more specific cause takes precedence, such as a freeze over a closed maintenance window. \

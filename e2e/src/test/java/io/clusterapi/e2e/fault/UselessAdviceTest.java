@@ -9,8 +9,8 @@ import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.waiting.Advice;
 import io.clusterapi.e2e.waiting.FollowedFixes;
 import io.clusterapi.local.Component;
-import io.clusterapi.model.waiting.Cause;
-import io.clusterapi.model.waiting.Fix;
+import io.clusterapi.waiting.Cause;
+import io.clusterapi.waiting.Fix;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +25,7 @@ class UselessAdviceTest {
   private static final Rule MISSPELLS =
       new Rule(
           "a step removes the wrong annotation",
-          "io.clusterapi.model.waiting.Wait",
+          "io.clusterapi.waiting.Wait",
           "fix",
           "AT ENTRY",
           "true",

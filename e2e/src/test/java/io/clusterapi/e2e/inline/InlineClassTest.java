@@ -15,7 +15,7 @@ import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.e2e.stack.WorkloadCluster;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.rollout.RolloutWait;
+import io.clusterapi.rollout.RolloutWait;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;

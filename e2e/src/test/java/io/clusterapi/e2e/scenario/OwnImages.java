@@ -7,7 +7,7 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.cluster.Bundle;
 import io.clusterapi.local.cluster.Recipe;
-import io.clusterapi.model.rollout.ImageReport;
+import io.clusterapi.rollout.ImageReport;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.clusterapi.local.Component;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.Replica;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.safety.BackupStatus;
+import io.clusterapi.safety.BackupStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
-import io.clusterapi.model.safety.BackupStatus;
+import io.clusterapi.safety.BackupStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

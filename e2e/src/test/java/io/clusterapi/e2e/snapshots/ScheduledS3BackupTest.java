@@ -7,7 +7,7 @@ import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.Replica;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.safety.BackupStatus;
+import io.clusterapi.safety.BackupStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static io.clusterapi.e2e.stack.ClassCluster.yaml;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
-import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
+import io.clusterapi.rollout.Clearance;
 import java.io.IOException;
 import java.nio.file.Files;
 

@@ -2,7 +2,7 @@ package io.clusterapi.e2e.waiting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.model.waiting.Fix;
+import io.clusterapi.waiting.Fix;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.extension.AfterEachCallback;

@@ -1,6 +1,6 @@
 package io.clusterapi.e2e.waiting;
 
-import io.clusterapi.model.waiting.Fix;
+import io.clusterapi.waiting.Fix;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

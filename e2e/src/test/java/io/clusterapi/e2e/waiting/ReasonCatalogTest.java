@@ -3,9 +3,9 @@ package io.clusterapi.e2e.waiting;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.model.waiting.Need;
-import io.clusterapi.model.waiting.ReasonCatalog;
-import io.clusterapi.model.waiting.ReasonCatalog.Entry;
+import io.clusterapi.waiting.Need;
+import io.clusterapi.waiting.ReasonCatalog;
+import io.clusterapi.waiting.ReasonCatalog.Entry;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The catalogue has exactly the reasons that the services give. */
 class ReasonCatalogTest {
-  private static final String FOLDER = "libs/resource-model/src/main/resources/reasons";
+  private static final String FOLDER = "libs/waiting/src/main/resources/reasons";
   private static Map<String, Set<String>> given;
 
   @BeforeAll

@@ -1,17 +1,10 @@
 package io.clusterapi.model;
 
-import io.clusterapi.model.check.Checkpoint;
-import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.operations.CertificateEnds;
 import io.clusterapi.model.operations.CredentialRotation;
 import io.clusterapi.model.operations.EtcdRestore;
 import io.clusterapi.model.operations.EtcdSnapshotSchedule;
-import io.clusterapi.model.rollout.BootedImage;
-import io.clusterapi.model.rollout.ImagePin;
-import io.clusterapi.model.rollout.ImageReport;
-import io.clusterapi.model.rollout.RefreshStart;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.rollout.StageMember;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.model.usage.UsageMarks;
 import java.util.List;
@@ -26,13 +19,13 @@ public final class PlannerAnnotations {
           RolloutAnnotations.HELD_BY,
           RolloutAnnotations.ROTATION,
           RolloutAnnotations.ROTATION_AT_WORK,
-          StageMember.ANNOTATION,
-          RefreshStart.ANNOTATION,
-          ImagePin.ANNOTATION,
-          ImageReport.ANNOTATION,
-          BootedImage.ANNOTATION,
-          Checkpoint.ANNOTATION,
-          Clearance.ANNOTATION,
+          RolloutAnnotations.STAGE,
+          RolloutAnnotations.REFRESH_START,
+          RolloutAnnotations.IMAGE_PIN,
+          RolloutAnnotations.IMAGES,
+          RolloutAnnotations.BOOTED_IMAGES,
+          RolloutAnnotations.CHECKPOINT,
+          RolloutAnnotations.CLEARANCE,
           NotCreated.ANNOTATION,
           InPlaceMarks.UPDATER,
           EtcdRestore.SNAPSHOT_TIME,

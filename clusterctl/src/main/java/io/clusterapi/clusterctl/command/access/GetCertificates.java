@@ -9,7 +9,7 @@ import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.model.core.Machine;
-import io.clusterapi.model.safety.CertificateEnd;
+import io.clusterapi.safety.CertificateEnd;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.clusterapi.clusterctl.command.move;
 
-import static io.clusterapi.model.archive.ArchiveCipher.SHORTEST_PASSPHRASE;
+import static io.clusterapi.archive.ArchiveCipher.SHORTEST_PASSPHRASE;
 
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.InputText;

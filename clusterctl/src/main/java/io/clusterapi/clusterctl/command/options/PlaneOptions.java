@@ -2,7 +2,7 @@ package io.clusterapi.clusterctl.command.options;
 
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Kubeconfig;
-import io.clusterapi.model.rollout.HeldEdits;
+import io.clusterapi.model.admission.warning.HeldEdits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

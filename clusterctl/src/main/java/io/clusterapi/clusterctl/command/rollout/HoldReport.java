@@ -5,8 +5,8 @@ import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.clusterctl.waiting.ApiWaitSource;
 import io.clusterapi.clusterctl.waiting.WaitText;
-import io.clusterapi.model.waiting.Wait;
-import io.clusterapi.model.waiting.Waits;
+import io.clusterapi.waiting.Wait;
+import io.clusterapi.waiting.Waits;
 import java.util.List;
 
 /** Names the windows, freezes, approvals and gates that an upgrade will meet. */

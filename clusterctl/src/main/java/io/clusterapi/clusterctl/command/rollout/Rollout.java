@@ -16,7 +16,7 @@ import io.clusterapi.model.Kinds;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.rollout.Standing;
+import io.clusterapi.rollout.Standing;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;

@@ -14,7 +14,7 @@ import io.clusterapi.clusterctl.rollout.RolloutClient;
 import io.clusterapi.clusterctl.rollout.StatusText;
 import io.clusterapi.clusterctl.rollout.Steering;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.rollout.PolicyState;
+import io.clusterapi.rollout.PolicyState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

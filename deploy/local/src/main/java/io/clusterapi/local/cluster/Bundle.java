@@ -12,7 +12,7 @@ import io.clusterapi.clusterctl.waiting.WaitText;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
-import io.clusterapi.model.waiting.Waits;
+import io.clusterapi.waiting.Waits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

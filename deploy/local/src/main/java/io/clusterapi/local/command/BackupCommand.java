@@ -1,7 +1,8 @@
 package io.clusterapi.local.command;
 
-import static io.clusterapi.model.archive.ArchiveCipher.SHORTEST_PASSPHRASE;
+import static io.clusterapi.archive.ArchiveCipher.SHORTEST_PASSPHRASE;
 
+import io.clusterapi.archive.InstallationFiles;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.move.Plane;
 import io.clusterapi.clusterctl.move.PlaneBackup;
@@ -9,7 +10,6 @@ import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.server.ServerFiles;
 import io.clusterapi.local.terminal.SecretInput;
 import io.clusterapi.local.terminal.Terminal;
-import io.clusterapi.model.archive.InstallationFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.clusterapi.local.install;
 
+import io.clusterapi.archive.ArchiveCipher;
 import io.clusterapi.local.settings.SettingsFile;
-import io.clusterapi.model.archive.ArchiveCipher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -2,12 +2,12 @@ package io.clusterapi.local.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterapi.archive.InstallationFiles;
 import io.clusterapi.local.ServiceNetwork;
 import io.clusterapi.local.install.EnvironmentFile;
 import io.clusterapi.local.install.InstallLayout;
 import io.clusterapi.local.install.SystemFiles;
 import io.clusterapi.local.settings.SettingsFile;
-import io.clusterapi.model.archive.InstallationFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

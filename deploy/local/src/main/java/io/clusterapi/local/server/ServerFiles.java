@@ -1,12 +1,12 @@
 package io.clusterapi.local.server;
 
+import io.clusterapi.archive.InstallationFiles;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.install.EnvironmentFile;
 import io.clusterapi.local.install.InstallLayout;
 import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.settings.SettingCatalog;
 import io.clusterapi.local.settings.SettingType;
-import io.clusterapi.model.archive.InstallationFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.clusterapi.local.server;
 
+import io.clusterapi.archive.InstallationFiles;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.move.BackupSummary;
@@ -13,7 +14,6 @@ import io.clusterapi.local.install.Installation;
 import io.clusterapi.local.install.Preflight;
 import io.clusterapi.local.install.Release;
 import io.clusterapi.local.settings.SettingsFile;
-import io.clusterapi.model.archive.InstallationFiles;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;

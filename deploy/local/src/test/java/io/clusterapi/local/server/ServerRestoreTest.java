@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.archive.InstallationFiles;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.move.BackupSummary;
 import io.clusterapi.local.Component;
@@ -20,7 +21,6 @@ import io.clusterapi.local.install.SystemFiles;
 import io.clusterapi.local.install.Systemd;
 import io.clusterapi.local.server.ServerRestore.Mode;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.InstallationFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

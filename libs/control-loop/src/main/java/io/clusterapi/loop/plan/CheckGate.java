@@ -1,11 +1,11 @@
 package io.clusterapi.loop.plan;
 
-import io.clusterapi.model.check.Checkpoint;
-import io.clusterapi.model.check.Checkpoint.Stage;
-import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.rollout.RolloutReport;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.rollout.Checkpoint;
+import io.clusterapi.rollout.Checkpoint.Stage;
+import io.clusterapi.rollout.Clearance;
+import io.clusterapi.rollout.RolloutReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.List;
@@ -98,6 +98,6 @@ public final class CheckGate {
   }
 
   void write(HasMetadata owner) {
-    RolloutAnnotations.write(owner, Checkpoint.ANNOTATION, checkpoint);
+    RolloutAnnotations.write(owner, RolloutAnnotations.CHECKPOINT, checkpoint);
   }
 }

@@ -2,10 +2,10 @@ package io.clusterapi.loop.plan;
 
 import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.loop.plan.RolloutGate.Facts;
-import io.clusterapi.model.rollout.ClusterRollout;
 import io.clusterapi.model.rollout.ReplacingFields;
-import io.clusterapi.model.rollout.RolloutReport;
-import io.clusterapi.model.rollout.RolloutReport.State;
+import io.clusterapi.rollout.ClusterRollout;
+import io.clusterapi.rollout.RolloutReport;
+import io.clusterapi.rollout.RolloutReport.State;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.List;

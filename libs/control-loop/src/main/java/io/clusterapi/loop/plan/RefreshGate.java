@@ -1,12 +1,12 @@
 package io.clusterapi.loop.plan;
 
 import io.clusterapi.events.ClusterDesired;
-import io.clusterapi.model.rollout.ClusterRollout;
-import io.clusterapi.model.rollout.ImagePin;
-import io.clusterapi.model.rollout.MachineRefresh;
-import io.clusterapi.model.rollout.RefreshStart;
-import io.clusterapi.model.rollout.RolloutReport;
-import io.clusterapi.model.rollout.RolloutReport.State;
+import io.clusterapi.rollout.ClusterRollout;
+import io.clusterapi.rollout.ImagePin;
+import io.clusterapi.rollout.MachineRefresh;
+import io.clusterapi.rollout.RefreshStart;
+import io.clusterapi.rollout.RolloutReport;
+import io.clusterapi.rollout.RolloutReport.State;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.Map;

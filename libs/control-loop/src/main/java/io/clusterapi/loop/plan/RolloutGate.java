@@ -1,17 +1,17 @@
 package io.clusterapi.loop.plan;
 
 import io.clusterapi.events.ClusterDesired;
-import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.rollout.ClusterRollout;
-import io.clusterapi.model.rollout.MachineRefresh;
-import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.rollout.RolloutReport;
-import io.clusterapi.model.rollout.RolloutReport.State;
-import io.clusterapi.model.rollout.RolloutWait;
 import io.clusterapi.planning.Activity;
 import io.clusterapi.planning.Arbiter;
+import io.clusterapi.rollout.Clearance;
+import io.clusterapi.rollout.ClusterRollout;
+import io.clusterapi.rollout.MachineRefresh;
+import io.clusterapi.rollout.PendingChange;
+import io.clusterapi.rollout.RolloutReport;
+import io.clusterapi.rollout.RolloutReport.State;
+import io.clusterapi.rollout.RolloutWait;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;

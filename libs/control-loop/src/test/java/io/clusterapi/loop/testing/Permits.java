@@ -3,13 +3,13 @@ package io.clusterapi.loop.testing;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.check.Checkpoint;
-import io.clusterapi.model.check.Clearance;
-import io.clusterapi.model.rollout.ClusterRollout;
-import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.rollout.RolloutReport;
-import io.clusterapi.model.rollout.RolloutWait;
+import io.clusterapi.rollout.Checkpoint;
+import io.clusterapi.rollout.Clearance;
+import io.clusterapi.rollout.ClusterRollout;
+import io.clusterapi.rollout.PendingChange;
+import io.clusterapi.rollout.RolloutReport;
+import io.clusterapi.rollout.RolloutWait;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.HashMap;
@@ -65,7 +65,7 @@ public final class Permits {
 
   /** The Cluster's record with another result of its WorkloadChecks. */
   public static ClusterDesired record(ClusterSnapshot snapshot, Clearance clearance) {
-    return record(snapshot, Clearance.ANNOTATION, clearance);
+    return record(snapshot, RolloutAnnotations.CLEARANCE, clearance);
   }
 
   private static ClusterDesired record(ClusterSnapshot snapshot, String key, Object value) {

@@ -1,9 +1,9 @@
 package io.clusterapi.provider.image;
 
-import io.clusterapi.model.rollout.ImageReport;
-import io.clusterapi.model.rollout.ImageReport.Image;
-import io.clusterapi.model.rollout.ImageReport.Lookup;
-import io.clusterapi.model.rollout.ImageReport.Presence;
+import io.clusterapi.rollout.ImageReport;
+import io.clusterapi.rollout.ImageReport.Image;
+import io.clusterapi.rollout.ImageReport.Lookup;
+import io.clusterapi.rollout.ImageReport.Presence;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.clusterapi.provider.image;
 
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
-import io.clusterapi.model.rollout.BootedImage;
-import io.clusterapi.model.rollout.ImagePin;
 import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.rollout.BootedImage;
+import io.clusterapi.rollout.ImagePin;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashSet;
 import java.util.List;
@@ -206,7 +206,9 @@ public record ImageUse(
     }
     if (!named.equals(booted)) {
       RolloutAnnotations.write(
-          object, BootedImage.ANNOTATION, named.isEmpty() ? null : new BootedImage.All(named));
+          object,
+          RolloutAnnotations.BOOTED_IMAGES,
+          named.isEmpty() ? null : new BootedImage.All(named));
     }
     expected.addAll(new ImageUse(query, listing, pin, named, launch, user, true).expected());
     return new Effect.Observe(

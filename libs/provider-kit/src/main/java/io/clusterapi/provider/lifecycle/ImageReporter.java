@@ -6,13 +6,13 @@ import io.clusterapi.loop.plan.ClusterPlanner;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.rollout.ImageReport;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.planning.Note;
 import io.clusterapi.provider.image.ImageListing;
 import io.clusterapi.provider.image.ImageReports;
 import io.clusterapi.provider.image.ImageUse;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.rollout.ImageReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class ImageReporter<C extends HasMetadata> implements ClusterPlanne
     }
     HasMetadata next = Mapper.fromTree(Mapper.toTree(stored), stored.getClass());
     RolloutAnnotations.write(
-        next, ImageReport.ANNOTATION, report.lookups().isEmpty() ? null : report);
+        next, RolloutAnnotations.IMAGES, report.lookups().isEmpty() ? null : report);
     String message =
         report.lookups().stream()
             .map(ImageReport.Lookup::message)

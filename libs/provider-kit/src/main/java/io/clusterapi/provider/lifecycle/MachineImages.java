@@ -5,12 +5,12 @@ import io.clusterapi.events.MachineDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.Index;
-import io.clusterapi.model.rollout.BootedImage;
-import io.clusterapi.model.rollout.ImagePin;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.provider.image.ImageUse;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.rollout.ImagePin;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class MachineImages<M extends HasMetadata, C extends HasMetadata> {
                 new Likeness(
                     user(machine),
                     Marks.annotation(machine, Marks.VERSION).orElse(""),
-                    Marks.annotation(machine, BootedImage.ANNOTATION).orElse(""),
+                    Marks.annotation(machine, RolloutAnnotations.BOOTED_IMAGES).orElse(""),
                     !Marks.deleting(machine)
                         && Marks.annotation(machine, Marks.PAUSED).isEmpty()
                         && Marks.hasFinalizer(machine, controller.finalizer())));
@@ -127,6 +127,6 @@ final class MachineImages<M extends HasMetadata, C extends HasMetadata> {
 
   /** The part of a Cluster's record that its machines read beside the essentials. */
   static String pinOf(ClusterDesired cluster) {
-    return cluster.getMeta().getAnnotations().getOrDefault(ImagePin.ANNOTATION, "");
+    return cluster.getMeta().getAnnotations().getOrDefault(RolloutAnnotations.IMAGE_PIN, "");
   }
 }

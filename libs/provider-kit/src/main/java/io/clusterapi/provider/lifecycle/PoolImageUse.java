@@ -2,14 +2,14 @@ package io.clusterapi.provider.lifecycle;
 
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
-import io.clusterapi.model.rollout.BootedImage;
-import io.clusterapi.model.rollout.ImagePin;
 import io.clusterapi.provider.image.ImageChoice;
 import io.clusterapi.provider.image.ImageUse;
 import io.clusterapi.provider.image.PoolImages;
 import io.clusterapi.provider.lifecycle.InfraPoolController.Obstacle;
 import io.clusterapi.provider.lifecycle.InfraPoolController.PoolContext;
 import io.clusterapi.provider.part.Parts;
+import io.clusterapi.rollout.BootedImage;
+import io.clusterapi.rollout.ImagePin;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.List;

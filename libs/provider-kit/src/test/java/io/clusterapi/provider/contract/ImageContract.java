@@ -3,13 +3,13 @@ package io.clusterapi.provider.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.clusterapi.model.rollout.BootedImage;
-import io.clusterapi.model.rollout.ImageReport;
-import io.clusterapi.model.rollout.ImageReport.Presence;
 import io.clusterapi.provider.image.ImageListing;
 import io.clusterapi.provider.image.ImageQuery;
 import io.clusterapi.provider.image.ImageSource;
 import io.clusterapi.provider.image.ImageWatchRequest;
+import io.clusterapi.rollout.BootedImage;
+import io.clusterapi.rollout.ImageReport;
+import io.clusterapi.rollout.ImageReport.Presence;
 import io.clusterapi.simulator.cloud.Fault;
 import java.io.IOException;
 import java.net.http.HttpClient;

@@ -2,13 +2,13 @@ package io.clusterapi.provider.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.clusterapi.model.rollout.BootedImage;
-import io.clusterapi.model.rollout.ImagePin;
-import io.clusterapi.model.rollout.ImageReport;
-import io.clusterapi.model.rollout.ImageReport.Image;
-import io.clusterapi.model.rollout.ImageReport.Lookup;
-import io.clusterapi.model.rollout.ImageReport.Presence;
 import io.clusterapi.provider.part.Account;
+import io.clusterapi.rollout.BootedImage;
+import io.clusterapi.rollout.ImagePin;
+import io.clusterapi.rollout.ImageReport;
+import io.clusterapi.rollout.ImageReport.Image;
+import io.clusterapi.rollout.ImageReport.Lookup;
+import io.clusterapi.rollout.ImageReport.Presence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

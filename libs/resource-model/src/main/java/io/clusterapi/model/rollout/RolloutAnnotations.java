@@ -13,7 +13,7 @@ import java.util.Optional;
  * RolloutPolicy or a MaintenanceWindow selects the Cluster.
  */
 public final class RolloutAnnotations {
-  /** On a Cluster: its {@link ClusterRollout}. */
+  /** On a Cluster: its {@code ClusterRollout}. */
   public static final String STATE = Groups.OPERATIONS + "/rollout-state";
 
   /** On a control plane, MachineDeployment or MachinePool: the Machines that it would replace. */
@@ -33,6 +33,27 @@ public final class RolloutAnnotations {
 
   /** Beside it, unless only a permit or a restore holds that version: Downgrade or NoSnapshot. */
   public static final String HELD_BY = Groups.OPERATIONS + "/held-by";
+
+  /** On a Cluster: where it stands under its RolloutPolicy. */
+  public static final String STAGE = Groups.OPERATIONS + "/rollout-stage";
+
+  /** On an owner of Machines: when it received the order to refresh them. */
+  public static final String REFRESH_START = Groups.OPERATIONS + "/refresh-start";
+
+  /** The images to which a Cluster is pinned. */
+  public static final String IMAGE_PIN = Groups.OPERATIONS + "/image-pin";
+
+  /** On the object that has the cluster's cloud account, such as an AWSCluster. */
+  public static final String IMAGES = Groups.OPERATIONS + "/images";
+
+  /** On an infrastructure machine or pool: the known images of its instances. */
+  public static final String BOOTED_IMAGES = Groups.OPERATIONS + "/booted-images";
+
+  /** On an owner of Machines: the step of its rollout, while a WorkloadCheck applies. */
+  public static final String CHECKPOINT = Groups.OPERATIONS + "/rollout-checkpoint";
+
+  /** On a Cluster: the steps that its WorkloadChecks allow. */
+  public static final String CLEARANCE = Groups.OPERATIONS + "/rollout-clearance";
 
   private RolloutAnnotations() {}
 

@@ -1,2 +1,2 @@
-/** The rules and annotations by which policies and windows hold the rollouts of Clusters. */
+/** What the fields and annotations of rollouts mean in the API. Admission validates with these. */
 package io.clusterapi.model.rollout;

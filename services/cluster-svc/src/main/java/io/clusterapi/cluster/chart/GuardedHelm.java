@@ -15,7 +15,7 @@ import io.clusterapi.model.addons.HelmReleaseProxy;
 import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.Protection;
-import io.clusterapi.model.rollout.UninstallGuard;
+import io.clusterapi.rollout.UninstallGuard;
 import io.clusterapi.workload.release.HelmRecords;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;

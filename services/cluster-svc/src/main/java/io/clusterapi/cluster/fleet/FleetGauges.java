@@ -1,8 +1,8 @@
 package io.clusterapi.cluster.fleet;
 
 import io.clusterapi.loop.plan.ClusterKey;
-import io.clusterapi.model.waiting.Cause;
-import io.clusterapi.model.waiting.Need;
+import io.clusterapi.waiting.Cause;
+import io.clusterapi.waiting.Need;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;

@@ -12,7 +12,7 @@ import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.loop.persistence.StoredResource;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.waiting.Cause;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;

@@ -15,7 +15,6 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.admission.AdmissionRefused;
-import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
 import io.clusterapi.model.core.ClusterClassSpec;
@@ -87,7 +86,7 @@ class TopologyAdmission extends ModelRules {
   @Override
   public Uni<List<String>> awaitEffect(StoredResource written) {
     if (written.kind().type() == WorkloadCheck.class) {
-      return WindowInForce.await(store, written, Clearance.ANNOTATION);
+      return WindowInForce.await(store, written, RolloutAnnotations.CLEARANCE);
     }
     return written.kind().type() == MaintenanceWindow.class
         ? WindowInForce.await(store, written, RolloutAnnotations.STATE)

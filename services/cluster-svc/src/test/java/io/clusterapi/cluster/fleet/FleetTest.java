@@ -3,7 +3,7 @@ package io.clusterapi.cluster.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.plan.ClusterKey;
-import io.clusterapi.model.waiting.Cause;
+import io.clusterapi.waiting.Cause;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

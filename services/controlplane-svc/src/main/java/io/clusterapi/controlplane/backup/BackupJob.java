@@ -1,12 +1,12 @@
 package io.clusterapi.controlplane.backup;
 
+import io.clusterapi.archive.ArchiveWriter;
+import io.clusterapi.archive.BackupSession;
+import io.clusterapi.archive.BackupSource;
 import io.clusterapi.failure.ProductFault;
 import io.clusterapi.loop.move.MoveRefused;
-import io.clusterapi.model.archive.ArchiveWriter;
-import io.clusterapi.model.archive.BackupSession;
-import io.clusterapi.model.archive.BackupSource;
 import io.clusterapi.model.move.ClusterName;
-import io.clusterapi.model.safety.BackupStatus;
+import io.clusterapi.safety.BackupStatus;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

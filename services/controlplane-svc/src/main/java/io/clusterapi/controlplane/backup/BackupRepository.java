@@ -6,8 +6,8 @@ import static io.clusterapi.controlplane.backup.BackupFiles.EXTRA;
 import static io.clusterapi.controlplane.backup.BackupFiles.PENDING;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.clusterapi.archive.ArchiveWriter;
 import io.clusterapi.controlplane.storage.ObjectStore;
-import io.clusterapi.model.archive.ArchiveWriter;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashSet;

@@ -7,7 +7,7 @@ import io.clusterapi.loop.leadership.Leadership;
 import io.clusterapi.loop.persistence.Commits;
 import io.clusterapi.loop.persistence.ResourceStore;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.safety.BackupStatus;
+import io.clusterapi.safety.BackupStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;

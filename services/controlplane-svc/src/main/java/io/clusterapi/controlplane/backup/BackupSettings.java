@@ -1,9 +1,9 @@
 package io.clusterapi.controlplane.backup;
 
+import io.clusterapi.archive.ArchiveCipher;
 import io.clusterapi.controlplane.storage.KeyRefused;
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.model.admission.operations.SnapshotStoreRules;
-import io.clusterapi.model.archive.ArchiveCipher;
 import io.clusterapi.model.conversion.Durations;
 import io.clusterapi.model.operations.SnapshotStoreSpec;
 import io.clusterapi.schemas.WrongSetting;

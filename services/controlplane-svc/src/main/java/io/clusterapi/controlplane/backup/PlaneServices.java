@@ -1,6 +1,9 @@
 package io.clusterapi.controlplane.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.clusterapi.archive.BackupSource;
+import io.clusterapi.archive.InstallationFiles;
+import io.clusterapi.archive.RemoteBackups;
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.http.ServiceClient;
 import io.clusterapi.http.serving.MoveApi;
@@ -8,9 +11,6 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderDescriptor;
-import io.clusterapi.model.archive.BackupSource;
-import io.clusterapi.model.archive.InstallationFiles;
-import io.clusterapi.model.archive.RemoteBackups;
 import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.MoveParticipant;
 import io.vertx.core.http.HttpMethod;

@@ -3,10 +3,10 @@ package io.clusterapi.controlplane.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.clusterapi.archive.ArchiveWriter;
+import io.clusterapi.archive.BackupSession;
 import io.clusterapi.controlplane.storage.FolderStore;
 import io.clusterapi.controlplane.storage.ObjectStore;
-import io.clusterapi.model.archive.ArchiveWriter;
-import io.clusterapi.model.archive.BackupSession;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

@@ -3,8 +3,8 @@ package io.clusterapi.controlplane.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.move.MoveRefused;
-import io.clusterapi.model.safety.BackupStatus;
 import io.clusterapi.planning.ManualClock;
+import io.clusterapi.safety.BackupStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.clusterapi.controlplane.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.clusterapi.archive.BackupSource;
+import io.clusterapi.archive.RemoteBackups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.archive.BackupSource;
-import io.clusterapi.model.archive.RemoteBackups;
 import io.clusterapi.model.move.BackupParticipant;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MoveItem;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.waiting.ReasonCatalog;
+import io.clusterapi.waiting.ReasonCatalog;
 
 /** The catalogue of reasons as a module of the page. No file holds it, so it is never behind. */
 final class ReasonsModule {

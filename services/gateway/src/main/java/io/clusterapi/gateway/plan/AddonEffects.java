@@ -8,7 +8,7 @@ import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.addons.HelmChartProxy;
 import io.clusterapi.model.addons.HelmReleaseProxy;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.rollout.ReleaseForecast;
+import io.clusterapi.rollout.ReleaseForecast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Owner;
-import io.clusterapi.model.safety.BackupStatus;
+import io.clusterapi.safety.BackupStatus;
 import io.vertx.core.Future;
 
 /**

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
-import io.clusterapi.model.waiting.WaitSource;
+import io.clusterapi.waiting.WaitSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;

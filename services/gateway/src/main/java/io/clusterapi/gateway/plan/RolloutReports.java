@@ -17,7 +17,7 @@ import io.clusterapi.model.check.CheckRequest;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.move.MovingObjects;
 import io.clusterapi.model.operations.RolloutPolicy;
-import io.clusterapi.model.rollout.RolloutStates;
+import io.clusterapi.rollout.RolloutStates;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;

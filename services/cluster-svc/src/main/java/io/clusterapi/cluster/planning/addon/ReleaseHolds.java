@@ -4,7 +4,7 @@ import io.clusterapi.cluster.planning.addon.HelmWork.Place;
 import io.clusterapi.model.addons.ReleaseAdoption;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.Protection;
-import io.clusterapi.model.rollout.UninstallGuard;
+import io.clusterapi.rollout.UninstallGuard;
 import java.util.List;
 import java.util.Optional;
 

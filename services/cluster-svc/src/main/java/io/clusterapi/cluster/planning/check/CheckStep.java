@@ -7,7 +7,6 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.check.CheckRule;
-import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterStatus;
@@ -15,6 +14,7 @@ import io.clusterapi.model.operations.WorkloadCheck;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
+import io.clusterapi.rollout.Clearance;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.Comparator;
@@ -58,7 +58,7 @@ public final class CheckStep {
   public CheckMemory plan(CheckMemory known, boolean paused) {
     ClusterStatus status = cluster.getStatus();
     if (rules.isEmpty()) {
-      RolloutAnnotations.write(cluster, Clearance.ANNOTATION, null);
+      RolloutAnnotations.write(cluster, RolloutAnnotations.CLEARANCE, null);
       if (Conditions.has(status.conditions, Clearance.CONDITION)) {
         status.conditions = Conditions.remove(status.conditions, Clearance.CONDITION);
       }
@@ -84,7 +84,7 @@ public final class CheckStep {
             ? new ClearanceRound.Outcome(
                 Clearance.NONE, new CheckMemory(hash, failingSince, null, before.change()), null)
             : new ClearanceRound(cluster, snapshot, rules, result, plan).plan(memory, condition);
-    RolloutAnnotations.write(cluster, Clearance.ANNOTATION, outcome.clearance());
+    RolloutAnnotations.write(cluster, RolloutAnnotations.CLEARANCE, outcome.clearance());
     if (rules.size() <= CheckRule.MAX_PER_CLUSTER) {
       plan.effect(
           new Effect.Observe(

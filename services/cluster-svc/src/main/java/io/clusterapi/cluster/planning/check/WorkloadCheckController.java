@@ -4,11 +4,11 @@ import io.clusterapi.cluster.planning.rollout.SelectedClusters;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.Controller;
 import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.WorkloadCheck;
 import io.clusterapi.model.operations.WorkloadCheckStatus;
-import io.clusterapi.model.safety.Coverage;
+import io.clusterapi.rollout.Clearance;
+import io.clusterapi.safety.Coverage;
 
 /** Reports how many Clusters a WorkloadCheck covers. Each Cluster evaluates it by itself. */
 public final class WorkloadCheckController implements Controller<WorkloadCheck> {

@@ -25,7 +25,7 @@ import io.clusterapi.model.conditions.Summary;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterSpec;
 import io.clusterapi.model.core.ClusterStatus;
-import io.clusterapi.model.waiting.ReasonCatalog;
+import io.clusterapi.waiting.ReasonCatalog;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;

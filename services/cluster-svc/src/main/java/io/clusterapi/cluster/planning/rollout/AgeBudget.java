@@ -1,7 +1,7 @@
 package io.clusterapi.cluster.planning.rollout;
 
-import io.clusterapi.model.rollout.RefreshMember;
 import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.rollout.RefreshMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

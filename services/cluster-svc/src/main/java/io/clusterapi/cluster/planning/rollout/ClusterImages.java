@@ -4,13 +4,13 @@ import io.clusterapi.events.ControlPlaneObserved;
 import io.clusterapi.events.InfraClusterObserved;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.rollout.ImagePin;
-import io.clusterapi.model.rollout.ImageReport;
-import io.clusterapi.model.rollout.ImageReport.Image;
-import io.clusterapi.model.rollout.ImageReport.Lookup;
-import io.clusterapi.model.rollout.ImageReport.Presence;
-import io.clusterapi.model.rollout.RefreshMember;
 import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.rollout.ImagePin;
+import io.clusterapi.rollout.ImageReport;
+import io.clusterapi.rollout.ImageReport.Image;
+import io.clusterapi.rollout.ImageReport.Lookup;
+import io.clusterapi.rollout.ImageReport.Presence;
+import io.clusterapi.rollout.RefreshMember;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -62,7 +62,8 @@ final class ClusterImages {
 
   static void endPin(Cluster cluster, Instant now) {
     findPin(cluster)
-        .ifPresent(pin -> RolloutAnnotations.write(cluster, ImagePin.ANNOTATION, pin.end(now)));
+        .ifPresent(
+            pin -> RolloutAnnotations.write(cluster, RolloutAnnotations.IMAGE_PIN, pin.end(now)));
   }
 
   /**
@@ -177,7 +178,7 @@ final class ClusterImages {
     if (rules.pin()) {
       RolloutAnnotations.write(
           cluster,
-          ImagePin.ANNOTATION,
+          RolloutAnnotations.IMAGE_PIN,
           findPin(cluster)
               .map(pin -> pin.moveTo(pins, now))
               .orElseGet(() -> ImagePin.first(pins, now)));

@@ -6,8 +6,8 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.RolloutPolicy;
+import io.clusterapi.model.rollout.RolloutAnnotations;
 import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.rollout.StageMember;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,7 @@ public record FleetRequest(
   private boolean mayReach(JsonNode cluster) {
     JsonNode own = cluster.path("metadata");
     return own.path("namespace").asText().equals(namespace)
-        || own.path("annotations").path(StageMember.ANNOTATION).asText().contains(policy());
+        || own.path("annotations").path(RolloutAnnotations.STAGE).asText().contains(policy());
   }
 
   /** The same before its JSON text is parsed. Both kinds of members have the namespace in it. */

@@ -8,7 +8,7 @@ import io.clusterapi.model.operations.RolloutPolicyStatus.Phase;
 import io.clusterapi.model.operations.RolloutPolicyStatus.Problem;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.safety.Coverage;
+import io.clusterapi.safety.Coverage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

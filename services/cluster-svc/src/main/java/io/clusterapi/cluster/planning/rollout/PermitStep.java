@@ -9,14 +9,14 @@ import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.ResourcePlan;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
-import io.clusterapi.model.rollout.PendingChange;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.rollout.RolloutWait;
 import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.rollout.StageMember;
-import io.clusterapi.model.rollout.StageMember.Phase;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Reason;
+import io.clusterapi.rollout.PendingChange;
+import io.clusterapi.rollout.RolloutWait;
+import io.clusterapi.rollout.StageMember;
+import io.clusterapi.rollout.StageMember.Phase;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -71,7 +71,7 @@ final class PermitStep {
       return new PermitStep(cluster, snapshot, facts, plan, answer).plan();
     }
     if (StageMember.of(cluster.getMetadata()).isPresent()) {
-      RolloutAnnotations.write(cluster, StageMember.ANNOTATION, null);
+      RolloutAnnotations.write(cluster, RolloutAnnotations.STAGE, null);
     }
     return Optional.empty();
   }
@@ -89,7 +89,7 @@ final class PermitStep {
       }
     }
     Optional<RolloutWait> wait = facts.change().flatMap(this::advance);
-    RolloutAnnotations.write(cluster, StageMember.ANNOTATION, member);
+    RolloutAnnotations.write(cluster, RolloutAnnotations.STAGE, member);
     return wait;
   }
 

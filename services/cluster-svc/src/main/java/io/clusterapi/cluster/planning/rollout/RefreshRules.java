@@ -2,8 +2,8 @@ package io.clusterapi.cluster.planning.rollout;
 
 import io.clusterapi.model.operations.RolloutPolicy;
 import io.clusterapi.model.operations.RolloutPolicySpec;
-import io.clusterapi.model.rollout.RefreshMember;
 import io.clusterapi.model.rollout.Rollouts;
+import io.clusterapi.rollout.RefreshMember;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,19 +3,19 @@ package io.clusterapi.cluster.planning.rollout;
 import io.clusterapi.cluster.planning.state.ClusterReason;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.ResourcePlan;
-import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.core.Cluster;
-import io.clusterapi.model.rollout.MachineRefresh;
-import io.clusterapi.model.rollout.MachineRefresh.Order;
 import io.clusterapi.model.rollout.MaintenanceCalendar;
-import io.clusterapi.model.rollout.RefreshMember;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.rollout.RolloutWait;
 import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.rollout.StageMember;
-import io.clusterapi.model.rollout.StageMember.Phase;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
+import io.clusterapi.rollout.Clearance;
+import io.clusterapi.rollout.MachineRefresh;
+import io.clusterapi.rollout.MachineRefresh.Order;
+import io.clusterapi.rollout.RefreshMember;
+import io.clusterapi.rollout.RolloutWait;
+import io.clusterapi.rollout.StageMember;
+import io.clusterapi.rollout.StageMember.Phase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -131,7 +131,7 @@ final class RefreshStep {
 
   private static void write(Cluster cluster, StageMember member, RefreshMember state) {
     member.refresh = state;
-    RolloutAnnotations.write(cluster, StageMember.ANNOTATION, member);
+    RolloutAnnotations.write(cluster, RolloutAnnotations.STAGE, member);
   }
 
   private MachineRefresh advance(

@@ -1,7 +1,7 @@
 package io.clusterapi.cluster.planning.rollout;
 
 import io.clusterapi.model.rollout.MaintenanceCalendar;
-import io.clusterapi.model.rollout.PendingChange;
+import io.clusterapi.rollout.PendingChange;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package io.clusterapi.cluster.planning.rollout;
 
 import io.clusterapi.model.operations.RolloutPolicySpec;
 import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.rollout.StageMember;
+import io.clusterapi.rollout.StageMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

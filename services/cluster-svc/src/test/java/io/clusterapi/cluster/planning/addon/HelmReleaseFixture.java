@@ -16,7 +16,7 @@ import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.Protection;
-import io.clusterapi.model.rollout.PendingChange;
+import io.clusterapi.rollout.PendingChange;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.ArrayList;

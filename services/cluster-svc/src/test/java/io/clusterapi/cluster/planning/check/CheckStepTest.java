@@ -12,15 +12,15 @@ import io.clusterapi.events.Meta;
 import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.loop.runtime.TestCluster.Reconciliation;
 import io.clusterapi.model.Mapper;
-import io.clusterapi.model.check.Checkpoint;
-import io.clusterapi.model.check.Checkpoint.Stage;
-import io.clusterapi.model.check.Clearance;
 import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.operations.WorkloadCheck;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.rollout.RolloutReport;
-import io.clusterapi.model.rollout.RolloutReport.State;
+import io.clusterapi.rollout.Checkpoint;
+import io.clusterapi.rollout.Checkpoint.Stage;
+import io.clusterapi.rollout.Clearance;
+import io.clusterapi.rollout.RolloutReport;
+import io.clusterapi.rollout.RolloutReport.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -301,7 +301,7 @@ class CheckStepTest {
         Mapper.valueToTree(
                 new RolloutReport(State.Rolling, target, null, 3, version, null, "v1", true, false))
             .toString(),
-        Checkpoint.ANNOTATION,
+        RolloutAnnotations.CHECKPOINT,
         Mapper.valueToTree(new Checkpoint(token, stage)).toString());
   }
 

@@ -10,10 +10,11 @@ import io.clusterapi.events.WorkersObserved;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterFreshness;
-import io.clusterapi.model.rollout.ImageReport;
-import io.clusterapi.model.rollout.ImageReport.Image;
-import io.clusterapi.model.rollout.ImageReport.Lookup;
-import io.clusterapi.model.rollout.ImageReport.Presence;
+import io.clusterapi.model.rollout.RolloutAnnotations;
+import io.clusterapi.rollout.ImageReport;
+import io.clusterapi.rollout.ImageReport.Image;
+import io.clusterapi.rollout.ImageReport.Lookup;
+import io.clusterapi.rollout.ImageReport.Presence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -123,7 +124,7 @@ class FreshnessStepTest {
                 world.cluster.view(InfraClusterObserved.class).orElseThrow())
             .build();
     String report = Mapper.json().valueToTree(new ImageReport(List.of(lookups))).toString();
-    infra.getMeta().setAnnotations(Map.of(ImageReport.ANNOTATION, report));
+    infra.getMeta().setAnnotations(Map.of(RolloutAnnotations.IMAGES, report));
     world.cluster.publish(infra);
   }
 

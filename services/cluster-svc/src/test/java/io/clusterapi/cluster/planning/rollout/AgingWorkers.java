@@ -11,12 +11,12 @@ import io.clusterapi.loop.plan.RolloutGate;
 import io.clusterapi.loop.plan.RolloutGate.Distance;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.core.MachineDeployment;
-import io.clusterapi.model.rollout.ImagePin;
-import io.clusterapi.model.rollout.ImageReport;
-import io.clusterapi.model.rollout.ImageReport.Presence;
-import io.clusterapi.model.rollout.RefreshStart;
 import io.clusterapi.model.rollout.RolloutAnnotations;
-import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.rollout.ImagePin;
+import io.clusterapi.rollout.ImageReport;
+import io.clusterapi.rollout.ImageReport.Presence;
+import io.clusterapi.rollout.RefreshStart;
+import io.clusterapi.rollout.RolloutReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -114,7 +114,7 @@ final class AgingWorkers {
             .build();
     cloud
         .getMeta()
-        .setAnnotations(Map.of(ImageReport.ANNOTATION, Mapper.valueToTree(report).toString()));
+        .setAnnotations(Map.of(RolloutAnnotations.IMAGES, Mapper.valueToTree(report).toString()));
     member.world.cluster.publish(cloud);
   }
 

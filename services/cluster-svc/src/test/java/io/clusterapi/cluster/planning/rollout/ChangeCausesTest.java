@@ -6,7 +6,7 @@ import io.clusterapi.model.operations.PreflightWaiver;
 import io.clusterapi.model.operations.UpgradeCheck;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.rollout.StageMember;
+import io.clusterapi.rollout.StageMember;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

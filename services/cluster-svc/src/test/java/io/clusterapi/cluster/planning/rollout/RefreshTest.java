@@ -9,7 +9,7 @@ import io.clusterapi.model.operations.MaintenanceWindow;
 import io.clusterapi.model.operations.RolloutPolicySpec;
 import io.clusterapi.model.rollout.RolloutControls;
 import io.clusterapi.model.rollout.Rollouts;
-import io.clusterapi.model.rollout.Standing;
+import io.clusterapi.rollout.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -10,9 +10,9 @@ import io.clusterapi.loop.plan.Effect;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.bootstrap.PoolBootstrap;
-import io.clusterapi.model.rollout.PoolSettings;
 import io.clusterapi.planning.ChildNames;
 import io.clusterapi.planning.Note;
+import io.clusterapi.rollout.PoolSettings;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Optional;
 

@@ -5,8 +5,8 @@ import io.clusterapi.controlplane.planning.state.ControlPlaneMachine;
 import io.clusterapi.loop.plan.CheckGate;
 import io.clusterapi.loop.plan.ClusterSnapshot;
 import io.clusterapi.loop.plan.InPlaceUpdater;
-import io.clusterapi.model.check.Checkpoint.Stage;
 import io.clusterapi.model.controlplane.KubeadmControlPlane;
+import io.clusterapi.rollout.Checkpoint.Stage;
 import java.time.Instant;
 import java.util.List;
 

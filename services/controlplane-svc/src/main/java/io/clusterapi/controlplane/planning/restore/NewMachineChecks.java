@@ -9,8 +9,8 @@ import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.operations.EtcdRestoreSpec;
 import io.clusterapi.model.operations.Progress;
-import io.clusterapi.model.safety.EtcdImages;
 import io.clusterapi.planning.ChildNames;
+import io.clusterapi.safety.EtcdImages;
 import java.util.Optional;
 
 /** Whether the Machine that follows the old control plane can start, and can restore etcd. */

@@ -27,8 +27,8 @@ import io.clusterapi.model.operations.EtcdSnapshot;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.order.Order;
 import io.clusterapi.model.order.Orders;
-import io.clusterapi.model.rollout.PublishedFacts;
 import io.clusterapi.planning.Note;
+import io.clusterapi.rollout.PublishedFacts;
 import java.util.List;
 import java.util.Optional;
 

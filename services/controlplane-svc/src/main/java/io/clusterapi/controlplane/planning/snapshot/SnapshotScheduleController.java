@@ -7,7 +7,7 @@ import io.clusterapi.model.operations.EtcdSnapshotSchedule;
 import io.clusterapi.model.operations.EtcdSnapshotScheduleStatus;
 import io.clusterapi.model.operations.Progress;
 import io.clusterapi.model.operations.SnapshotStore;
-import io.clusterapi.model.safety.Coverage;
+import io.clusterapi.safety.Coverage;
 
 /**
  * Reports whether a schedule's store can be used, and how many Clusters it covers. Each control

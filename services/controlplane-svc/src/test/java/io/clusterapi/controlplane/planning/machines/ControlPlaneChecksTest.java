@@ -3,10 +3,10 @@ package io.clusterapi.controlplane.planning.machines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.testing.Permits;
-import io.clusterapi.model.check.Checkpoint.Stage;
-import io.clusterapi.model.check.Clearance;
-import io.clusterapi.model.rollout.ClusterRollout;
-import io.clusterapi.model.rollout.RolloutReport.State;
+import io.clusterapi.rollout.Checkpoint.Stage;
+import io.clusterapi.rollout.Clearance;
+import io.clusterapi.rollout.ClusterRollout;
+import io.clusterapi.rollout.RolloutReport.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

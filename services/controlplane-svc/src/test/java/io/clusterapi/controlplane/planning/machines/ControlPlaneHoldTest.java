@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.loop.testing.Permits;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
-import io.clusterapi.model.rollout.ClusterRollout;
-import io.clusterapi.model.rollout.RolloutReport.State;
 import io.clusterapi.model.usage.UsageMarks;
+import io.clusterapi.rollout.ClusterRollout;
+import io.clusterapi.rollout.RolloutReport.State;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

@@ -6,7 +6,7 @@ import io.clusterapi.controlplane.planning.members.SuccessorCheck;
 import io.clusterapi.loop.plan.OperationState;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.controlplane.KubeadmControlPlaneSpec;
-import io.clusterapi.model.rollout.ClusterRollout;
+import io.clusterapi.rollout.ClusterRollout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

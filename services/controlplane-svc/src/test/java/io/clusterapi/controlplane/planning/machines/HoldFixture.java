@@ -5,8 +5,8 @@ import io.clusterapi.loop.testing.Permits;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.model.bootstrap.KubeadmConfigSpec;
 import io.clusterapi.model.conditions.Conditions;
-import io.clusterapi.model.rollout.ClusterRollout;
-import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.rollout.ClusterRollout;
+import io.clusterapi.rollout.RolloutReport;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 

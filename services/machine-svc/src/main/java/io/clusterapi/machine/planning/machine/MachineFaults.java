@@ -9,7 +9,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.conditions.Fault;
 import io.clusterapi.model.conditions.Stalled;
 import io.clusterapi.model.core.Machine;
-import io.clusterapi.model.waiting.ReasonCatalog;
+import io.clusterapi.waiting.ReasonCatalog;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 import java.util.stream.Stream;

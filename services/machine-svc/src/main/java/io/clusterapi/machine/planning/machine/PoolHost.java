@@ -10,7 +10,7 @@ import io.clusterapi.machine.planning.state.RolloutReasons;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachinePool;
-import io.clusterapi.model.rollout.PoolTerms;
+import io.clusterapi.rollout.PoolTerms;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

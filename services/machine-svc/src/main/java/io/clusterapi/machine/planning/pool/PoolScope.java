@@ -15,7 +15,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.core.ContractVersionedObjectReference;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.model.core.MachineSpec;
-import io.clusterapi.model.rollout.PoolTerms;
+import io.clusterapi.rollout.PoolTerms;
 import java.util.List;
 import java.util.Optional;
 

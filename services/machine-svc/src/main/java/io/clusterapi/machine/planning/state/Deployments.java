@@ -1,12 +1,12 @@
 package io.clusterapi.machine.planning.state;
 
-import io.clusterapi.model.check.Checkpoint;
 import io.clusterapi.model.core.MachineDeployment;
 import io.clusterapi.model.core.MachineDeploymentSpec;
 import io.clusterapi.model.core.MachineSet;
 import io.clusterapi.model.core.MachineSpec;
-import io.clusterapi.model.rollout.RefreshStart;
-import io.clusterapi.model.rollout.RolloutReport;
+import io.clusterapi.rollout.Checkpoint;
+import io.clusterapi.rollout.RefreshStart;
+import io.clusterapi.rollout.RolloutReport;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
