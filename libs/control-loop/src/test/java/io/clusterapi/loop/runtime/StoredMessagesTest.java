@@ -62,7 +62,7 @@ class StoredMessagesTest {
         WorkloadObserved.newBuilder()
             .setMeta(Metas.identity(cluster.put(machine()), "c1"))
             .setMessage(SAID)
-            .setActs(List.of(new Act("Lost", SAID)))
+            .setActs(List.of(new Act("Lost", SAID, "")))
             .build();
     planner = known -> List.of(new Effect.Publish("capi.workload.observed.v1", state));
 
@@ -78,7 +78,7 @@ class StoredMessagesTest {
     DiscardBootstrap command =
         DiscardBootstrap.newBuilder()
             .setId("1")
-            .setAct(new Act("Failed", SAID))
+            .setAct(new Act("Failed", SAID, ""))
             .setNamespace("default")
             .setCluster("c1")
             .setName("m")

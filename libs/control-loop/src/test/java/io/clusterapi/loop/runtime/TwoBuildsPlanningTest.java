@@ -48,7 +48,7 @@ class TwoBuildsPlanningTest {
       DiscardBootstrap command =
           DiscardBootstrap.newBuilder()
               .setId("1")
-              .setAct(new Act("Test", "test"))
+              .setAct(new Act("Test", "test", ""))
               .setNamespace("default")
               .setCluster("c1")
               .setName("m")

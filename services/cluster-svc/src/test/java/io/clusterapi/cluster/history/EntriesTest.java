@@ -136,9 +136,9 @@ class EntriesTest {
     assertThat(
             store(
                 change("a", "", 1, 1, SCALING).setUser("alice"),
-                change("a", "", 2, 1, SETTLED).setActs(List.of(new Act("ScalingUp", "1 -> 2"))),
+                change("a", "", 2, 1, SETTLED).setActs(List.of(new Act("ScalingUp", "1 -> 2", ""))),
                 change("a", "", 3, 1, SCALING)
-                    .setActs(List.of(new Act("No", "Ready: True -> False")))))
+                    .setActs(List.of(new Act("No", "Ready: True -> False", "")))))
         .extracting(entry -> entry.path("level").asText())
         .containsExactly("request", "act", "status");
   }
@@ -149,7 +149,7 @@ class EntriesTest {
     ObjectChanged.Builder deployment =
         change("md", "cluster", 11, 2, SCALING)
             .setUser("system:capi:topology")
-            .setActs(List.of(new Act("Applied", "by system:capi:topology with capi-topology")));
+            .setActs(List.of(new Act("Applied", "by system:capi:topology with capi-topology", "")));
 
     JsonNode applied = store(deployment, request).get(1);
     JsonNode machine =
