@@ -10,7 +10,7 @@
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-resource-http</artifactId></dependency>
     <!-- For WorkloadNodes. The other providers do not carry a Kubernetes client. -->
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-workload-client</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j-core</artifactId></dependency>
+    <dependency><groupId>com.bucket4j</groupId><artifactId>bucket4j_jdk17-core</artifactId></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-control-loop</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.clusterapi</groupId><artifactId>capi-simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-junit</artifactId><scope>test</scope></dependency>
