@@ -149,7 +149,7 @@ final class AddonsBenchmark extends Benchmark {
   private void applyAndWait(ApiClient api, int generation) throws InterruptedException {
     Set<String> ready = ConcurrentHashMap.newKeySet();
     CountDownLatch missing = new CountDownLatch(count);
-    try (Watch watch =
+    try (Watch _ =
         api.watch(
             "addons.cluster.x-k8s.io/v1alpha1",
             "HelmReleaseProxy",
@@ -164,7 +164,7 @@ final class AddonsBenchmark extends Benchmark {
                 missing.countDown();
               }
             })) {
-      Bundle.read(CHART.formatted(generation), name -> Optional.empty()).apply(api, line -> {});
+      Bundle.read(CHART.formatted(generation), _ -> Optional.empty()).apply(api, _ -> {});
       if (!missing.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
         throw new Failure("%d of %d releases became ready.".formatted(ready.size(), count), "");
       }

@@ -78,7 +78,7 @@ final class AksBenchmark extends Benchmark {
       phases.put("upgrade", () -> applyAndWait(api, Recipe.KUBERNETES, 3));
       phases.put("rest", () -> TimeUnit.SECONDS.sleep(rest));
       phases.put(
-          "deletion", () -> manifests(Recipe.KUBERNETES, 3).delete(api, PATIENCE, line -> {}));
+          "deletion", () -> manifests(Recipe.KUBERNETES, 3).delete(api, PATIENCE, _ -> {}));
       Reading before = probe.read();
       for (var phase : phases.entrySet()) {
         bench.say("  " + phase.getKey());
@@ -122,8 +122,8 @@ final class AksBenchmark extends Benchmark {
     int wanted =
         manifests.objects().stream().mapToInt(object -> object.at("/spec/replicas").asInt()).sum();
     Semaphore changes = new Semaphore(0);
-    try (Watch watch = api.watch(CORE, "Machine", NAME, "", () -> {}, event -> changes.release())) {
-      manifests.apply(api, line -> {});
+    try (Watch _ = api.watch(CORE, "Machine", NAME, "", () -> {}, _ -> changes.release())) {
+      manifests.apply(api, _ -> {});
       while (!areReady(api.list(CORE, "Machine", NAME).items(), wanted, version)) {
         if (!changes.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
           throw new Failure(

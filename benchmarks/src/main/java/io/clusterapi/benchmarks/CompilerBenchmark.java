@@ -134,7 +134,7 @@ final class CompilerBenchmark extends Benchmark {
           Plots.bars(
               "CPU per cluster in the last batch, " + tier,
               "CPU-s",
-              batches.get(batches.size() - 1)));
+              batches.getLast()));
       plots.add(Plots.bars("idle memory, " + tier, "MB", memory));
       return new Usage(batches, memory);
     }

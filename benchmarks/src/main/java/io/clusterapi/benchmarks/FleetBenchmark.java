@@ -104,7 +104,7 @@ final class FleetBenchmark extends Benchmark {
         .api()
         .list("cluster.x-k8s.io/v1beta2", "Cluster", shape.namespace())
         .items()
-        .get(0);
+        .getFirst();
   }
 
   private Samples measureFleet(FleetLoad load, int size) throws Exception {

@@ -134,7 +134,7 @@ final class GrowthBenchmark extends Benchmark {
               choice.open(
                   bench.project(),
                   Set.of(infrastructure),
-                  steps.get(steps.size() - 1),
+                  steps.getLast(),
                   Map.of("capi.pki.key-pool-size", Integer.toString(KeyPools.size(false, 0))));
           StackProbe probe = new StackProbe(stack)) {
         bench.say("Run %d of %d".formatted(run, times));
@@ -193,7 +193,7 @@ final class GrowthBenchmark extends Benchmark {
       probe.awaitQuiet(Duration.ofSeconds(patience));
       bench.say("  The stack rests after %.0f s.".formatted((System.nanoTime() - start) / 1e9));
     }
-    if (earlier >= steps.get(steps.size() - 1)) {
+    if (earlier >= steps.getLast()) {
       return new InPlace(earlier, Fleet.PREFIX, earlier);
     }
     probe.awaitQuiet(QUIET);

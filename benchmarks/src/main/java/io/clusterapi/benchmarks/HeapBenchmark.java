@@ -75,7 +75,7 @@ final class HeapBenchmark extends Benchmark {
             List.of(),
             List.of(
                 "Each further copy of a cluster without workers takes %.0f kB in all services."
-                    .formatted(figures.measurements().get(0).median()))));
+                    .formatted(figures.measurements().getFirst().median()))));
   }
 
   private void check(StackChoice choice) {

@@ -97,12 +97,12 @@ final class MachinesBenchmark extends Benchmark {
     String prefix = "watched-" + infrastructure;
     Shape shape =
         new Shape(
-            infrastructure, NAMESPACE, prefix, 1, 1, counts.get(0) - 1, Optional.empty(), 1, false);
+            infrastructure, NAMESPACE, prefix, 1, 1, counts.getFirst() - 1, Optional.empty(), 1, false);
     try (ClusterBatch batch = new ClusterBatch(stack.api(), shape)) {
       batch.create(PATIENCE);
       double first = 0;
       for (int count : counts) {
-        if (count != counts.get(0)) {
+        if (count != counts.getFirst()) {
           Replicas.ofWorkers(NAMESPACE, prefix + "-0000").scale(stack.api(), count - 1, PATIENCE);
         }
         if (!probe.awaitQuiet(QUIET)) {
@@ -131,11 +131,11 @@ final class MachinesBenchmark extends Benchmark {
                 "calls a minute with %d machines".formatted(count),
                 "",
                 Plots.each(used.calls(), used.seconds() / 60)));
-        if (count == counts.get(0)) {
+        if (count == counts.getFirst()) {
           first = calls;
         } else if (first > 0) {
           figures.add(
-              "calls, %d against %d machines".formatted(count, counts.get(0)), "", calls / first);
+              "calls, %d against %d machines".formatted(count, counts.getFirst()), "", calls / first);
         }
       }
       batch.delete(PATIENCE);

@@ -121,7 +121,7 @@ final class PatchingBenchmark extends Benchmark {
         parameters(),
         bench.environment(choice),
         figures.measurements(),
-        List.of(lower.plots().get(0), with.plots().get(0)),
+        List.of(lower.plots().getFirst(), with.plots().getFirst()),
         List.of(
             "The first plot is without the check and the policy, and the second with them.",
             "All clusters use one image in one account. The figures include the simulator."));

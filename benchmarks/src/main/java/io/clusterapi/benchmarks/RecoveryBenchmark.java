@@ -99,8 +99,8 @@ final class RecoveryBenchmark extends Benchmark {
             figures.add(
                 cost + ": last fleet against first",
                 "",
-                values.get(last) / values.get(0),
-                WANTED_GROWTH * sizes.get(last) / sizes.get(0)));
+                values.get(last) / values.getFirst(),
+                WANTED_GROWTH * sizes.get(last) / sizes.getFirst()));
     return List.of(
         new Result(
             name(),
@@ -173,7 +173,7 @@ final class RecoveryBenchmark extends Benchmark {
 
   private void addCost(int size, String name, String unit, double value) {
     figures.add(size + " clusters: " + name, unit, value);
-    costs.computeIfAbsent(name, any -> new ArrayList<>()).add(value);
+    costs.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
   }
 
   private static List<String> listGrown(int size) {
@@ -231,7 +231,7 @@ final class RecoveryBenchmark extends Benchmark {
     CommandUse use = CommandUse.run(command, stack.state().root().resolve("clusterctl.log"));
     if (use.exitCode() != exitCode) {
       throw new Failure(
-          "clusterctl %s ended with %d:".formatted(arguments.get(0), use.exitCode()), use.output());
+          "clusterctl %s ended with %d:".formatted(arguments.getFirst(), use.exitCode()), use.output());
     }
     return use;
   }

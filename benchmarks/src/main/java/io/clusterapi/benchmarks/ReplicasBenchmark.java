@@ -114,7 +114,7 @@ final class ReplicasBenchmark extends Benchmark {
       Map<Replica, Long> before = new LinkedHashMap<>();
       processes.forEach((replica, process) -> before.put(replica, CpuLimit.cpuNanos(process)));
       double seconds;
-      try (CpuLimit limit = new CpuLimit(List.copyOf(processes.values()), share)) {
+      try (CpuLimit _ = new CpuLimit(List.copyOf(processes.values()), share)) {
         seconds = batch.create(PATIENCE).seconds();
       }
       figures.add(label + "clusters a minute", "clusters", count * 60 / seconds);

@@ -101,8 +101,8 @@ final class RepublishBenchmark extends Benchmark {
                 figures.add(
                     cause + ": last fleet against first",
                     "",
-                    seconds / times.get(0).get(cause),
-                    WANTED_GROWTH * sizes.get(last) / sizes.get(0)));
+                    seconds / times.getFirst().get(cause),
+                    WANTED_GROWTH * sizes.get(last) / sizes.getFirst()));
     return List.of(
         new Result(
             name(),

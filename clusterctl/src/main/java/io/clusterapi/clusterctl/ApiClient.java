@@ -46,7 +46,7 @@ public final class ApiClient {
 
   /** A client for the current context of the file; warnings of the API are dropped. */
   public static ApiClient of(Path kubeconfig) {
-    return of(Kubeconfig.read(kubeconfig, Optional.empty()), warning -> {});
+    return of(Kubeconfig.read(kubeconfig, Optional.empty()), _ -> {});
   }
 
   /**
@@ -72,7 +72,7 @@ public final class ApiClient {
       connection.call(
           "check whether the API is ready", client -> client.raw("/readyz", "GET", null));
       return true;
-    } catch (Failure e) {
+    } catch (Failure _) {
       return false;
     }
   }

@@ -120,7 +120,7 @@ final class ClientFactory extends JdkHttpClientFactory {
     SSLParameters parameters = new SSLParameters();
     try {
       parameters.setServerNames(List.of(new SNIHostName(name)));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new Failure(
           "tls-server-name in the kubeconfig is \"" + name + "\", which is not a valid host name.",
           "Correct the file.");

@@ -55,7 +55,7 @@ public final class ClusterWatch implements AutoCloseable {
    * @param machines the label selector of the Machines that count
    */
   public static ClusterWatch start(ApiClient api, String namespace, String machines) {
-    return start(api, namespace, machines, GATHER, object -> false);
+    return start(api, namespace, machines, GATHER, _ -> false);
   }
 
   /**

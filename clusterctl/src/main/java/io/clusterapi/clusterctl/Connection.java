@@ -84,7 +84,7 @@ final class Connection {
     options.accept(request);
     try {
       return http.sendAsync(request.build(), body).get();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw interrupted();
     } catch (ExecutionException e) {
@@ -107,7 +107,7 @@ final class Connection {
   static JsonNode parse(String text) {
     try {
       return JSON.readTree(text);
-    } catch (JacksonException e) {
+    } catch (JacksonException _) {
       return MissingNode.getInstance();
     }
   }

@@ -63,7 +63,7 @@ final class CredentialPlugin {
   private Instant expiry(String text) {
     try {
       return text.isEmpty() ? Instant.MAX : OffsetDateTime.parse(text).toInstant();
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       throw failure(
           "printed a status.expirationTimestamp that is not a valid time", "Update the plugin.");
     }
@@ -101,7 +101,7 @@ final class CredentialPlugin {
         throw failure("failed with exit code " + code, "Log in again, then repeat the command.");
       }
       return new String(output, StandardCharsets.UTF_8);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw failure(
           "cannot be started",
           exec.path("installHint")

@@ -221,7 +221,7 @@ public record Kubeconfig(
           .filter(
               url ->
                   text.matches("https?://.*") && url.getHost() != null && url.getPort() <= 65535);
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return Optional.empty();
     }
   }
@@ -253,7 +253,7 @@ public record Kubeconfig(
     try {
       content =
           new YAMLMapper().readTree(Base64.getDecoder().decode(secret.at("/data/value").asText()));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       throw new Failure("The Secret " + name + " contains no kubeconfig.", "");
     }
     for (String field :
@@ -308,7 +308,7 @@ public record Kubeconfig(
       return new Part(new YAMLMapper().readTree(TextFiles.read(file)), file);
     } catch (CharConversionException e) {
       throw new Failure("The kubeconfig " + file + " cannot be read: " + e.getMessage() + ".", "");
-    } catch (IOException e) {
+    } catch (IOException _) {
       String why = Files.isRegularFile(file) ? "it is not YAML" : "there is no such file";
       throw new Failure(
           "The kubeconfig " + file + " cannot be read: " + why + ".",
@@ -361,7 +361,7 @@ public record Kubeconfig(
       try {
         byte[] decoded = Base64.getMimeDecoder().decode(node.get(field + "-data").asText());
         return Optional.of(new String(decoded, StandardCharsets.UTF_8));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw new Failure(
             field + "-data in the kubeconfig " + part.file() + " is not valid base64.",
             "Correct the kubeconfig or create a new one.");
@@ -382,7 +382,7 @@ public record Kubeconfig(
           "The kubeconfig %s refers to %s, which cannot be read: %s."
               .formatted(kubeconfig, file, e.getMessage()),
           "");
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure(
           "The kubeconfig " + kubeconfig + " refers to " + file + ", which cannot be read.",
           "Restore the file or create a new kubeconfig.");

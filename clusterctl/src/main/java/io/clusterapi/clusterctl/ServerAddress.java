@@ -31,7 +31,7 @@ record ServerAddress(URI url, Optional<String> serverName) {
 
   /** Keeps the name unless its first address is dead and another accepts connections. */
   ServerAddress firstListening(List<InetAddress> addresses) {
-    if (addresses.size() < 2 || listens(addresses.get(0))) {
+    if (addresses.size() < 2 || listens(addresses.getFirst())) {
       return this;
     }
     return addresses.stream()
@@ -60,7 +60,7 @@ record ServerAddress(URI url, Optional<String> serverName) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(address, port()), PROBE_MILLIS);
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -77,7 +77,7 @@ record ServerAddress(URI url, Optional<String> serverName) {
     }
     try {
       return List.of(InetAddress.getAllByName(kubeconfig.server().getHost()));
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return List.of(); // the request fails with the usual message
     }
   }

@@ -24,7 +24,7 @@ public final class TextTable {
   }
 
   public List<String> lines() {
-    int[] widths = new int[rows.get(0).size()];
+    int[] widths = new int[rows.getFirst().size()];
     rows.forEach(row -> Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length() + 2)));
     return rows.stream().map(row -> align(row, widths)).toList();
   }

@@ -63,7 +63,7 @@ public final class Watch implements AutoCloseable {
     if (body != null) {
       try {
         body.close();
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The connection is being dropped anyway.
       }
     }
@@ -83,7 +83,7 @@ public final class Watch implements AutoCloseable {
         version = follow(version);
         pause = FIRST_PAUSE_MILLIS;
         pause(pause); // a server may end every watch immediately, so pause between requests
-      } catch (IOException | Failure e) {
+      } catch (IOException | Failure _) {
         version = ""; // after a failure, events may have been missed: list again
         pause(pause);
         pause = Math.min(LONGEST_PAUSE_MILLIS, pause * 2);
@@ -138,7 +138,7 @@ public final class Watch implements AutoCloseable {
   private void pause(long millis) {
     try {
       closed.await(millis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       closed.countDown();
     }

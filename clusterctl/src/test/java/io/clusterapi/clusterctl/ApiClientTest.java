@@ -216,7 +216,7 @@ class ApiClientTest {
     List<String> events = new CopyOnWriteArrayList<>();
     AtomicInteger lists = new AtomicInteger();
 
-    try (Watch watch =
+    try (Watch _ =
         api.watch(
             CORE,
             "Machine",
@@ -245,7 +245,7 @@ class ApiClientTest {
       await().until(() -> events.contains("DELETED a"));
     }
 
-    assertThat(events.get(0)).isEqualTo("ADDED a");
+    assertThat(events.getFirst()).isEqualTo("ADDED a");
     assertThat(lists.get()).isEqualTo(1);
   }
 
@@ -254,7 +254,7 @@ class ApiClientTest {
     server.served.put("example.org/v1", List.of("ManagedPlane:managedplanes:true"));
     api.apply(cluster("controlPlaneRef: {apiGroup: example.org, kind: ManagedPlane, name: demo}"));
 
-    try (ClusterWatch watch = ClusterWatch.start(api, "team")) {
+    try (ClusterWatch _ = ClusterWatch.start(api, "team")) {
       await()
           .until(
               () ->

@@ -77,16 +77,16 @@ public final class FakeApi implements AutoCloseable {
   public volatile String freshness = "Current";
 
   /** Sees each object before it is stored, and may give it a status. */
-  public volatile Consumer<ObjectNode> controller = object -> {};
+  public volatile Consumer<ObjectNode> controller = _ -> {};
 
   /** Whether a deleted object goes at once, as one without finalizers does. */
   public volatile boolean deletesAtOnce;
 
   /** Which requests get 503 and have no effect. */
-  public volatile Predicate<String> unavailable = request -> false;
+  public volatile Predicate<String> unavailable = _ -> false;
 
   /** The requests, as method and path, that get 403. */
-  public volatile Predicate<String> forbidden = request -> false;
+  public volatile Predicate<String> forbidden = _ -> false;
 
   /** The gateway's routes "rollouts" and "upgrades". One without an entry is forbidden. */
   public final Map<String, UnaryOperator<JsonNode>> routes = new ConcurrentHashMap<>();
@@ -332,9 +332,9 @@ public final class FakeApi implements AutoCloseable {
         out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         out.flush();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // the client has disconnected
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       watchers.remove(queue);

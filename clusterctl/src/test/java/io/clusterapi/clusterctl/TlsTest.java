@@ -149,7 +149,7 @@ class TlsTest {
       try (Socket client = balancer.accept()) {
         client.shutdownOutput();
         client.getInputStream().readAllBytes();
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The client or the test has closed its socket.
       }
     }
@@ -224,7 +224,7 @@ class TlsTest {
     client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     copy(client, target);
     copy(target, client);
-    return request.get(0);
+    return request.getFirst();
   }
 
   private static void copy(Socket from, Socket to) {

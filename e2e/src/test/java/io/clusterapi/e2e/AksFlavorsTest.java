@@ -36,7 +36,7 @@ class AksFlavorsTest {
   void poolsChangeAndTheSecretOutlivesAClusterThatIsDeletedWithIt() throws InterruptedException {
     ClassCluster aks = named("aks-plain");
     Bundle file = generate(aks, "aks");
-    file.apply(stack.api(), line -> {});
+    file.apply(stack.api(), _ -> {});
     awaitNodes(aks, 2);
     autoscaleForAWhile(aks);
     replaceAllMachines(aks);
@@ -53,9 +53,9 @@ class AksFlavorsTest {
   void aClassNeedsAReaderOfTheSecretAndShowsARefusedChange() throws InterruptedException {
     ClassCluster aks = named("aks-classy");
     Bundle file = generate(aks, "aks-topology");
-    ObjectNode cluster = file.objects().get(0);
+    ObjectNode cluster = file.objects().getFirst();
     setMark(cluster, "eve");
-    file.apply(stack.api(), line -> {});
+    file.apply(stack.api(), _ -> {});
     awaitSaid(aks, "references Secret aks-classy/aks-classy-azure");
     assertThat(resources(aks)).isEmpty();
 
@@ -234,7 +234,7 @@ class AksFlavorsTest {
             "",
             command.split(" "));
     assertThat(printed.code()).as(printed.err()).isZero();
-    return Bundle.read(printed.out(), name -> Optional.empty());
+    return Bundle.read(printed.out(), _ -> Optional.empty());
   }
 
   private static ObjectNode setMark(ObjectNode cluster, String writer) {

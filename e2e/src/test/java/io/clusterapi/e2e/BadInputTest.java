@@ -70,7 +70,7 @@ class BadInputTest {
             .submit("bad-" + input.what().replace(' ', '-'), "apply", input.body(), 1);
 
     assertThat(results).hasSize(1);
-    ManifestResult result = results.get(0);
+    ManifestResult result = results.getFirst();
     assertThat(result.getOutcome()).isEqualTo(Outcome.REFUSED);
     assertThat(result.getCode()).isBetween(400, 499);
     assertThat(result.getMessage()).isNotBlank();

@@ -38,7 +38,7 @@ class BrokerOutageTest {
     Duration outage = Duration.ofSeconds(Settings.thorough() ? 30 : 8);
     TestCluster before = new TestCluster(stack, NAMESPACE, "before-outage");
     Bundle first = before.builtIn(1, 1);
-    first.apply(stack.api(), line -> {});
+    first.apply(stack.api(), _ -> {});
     before.awaitReady(1, 1);
     TestCluster during = new TestCluster(stack, NAMESPACE, "during-outage");
     Bundle second = during.builtIn(1, 1);
@@ -47,7 +47,7 @@ class BrokerOutageTest {
     String lastWritten;
     try {
       long end = System.nanoTime() + outage.toNanos();
-      second.apply(stack.api(), line -> {});
+      second.apply(stack.api(), _ -> {});
       before.scaleWorkers(2);
       int writes = 0;
       do {

@@ -65,7 +65,7 @@ class BuiltInFlavorsTest {
   private void buildAndDelete(String name, List<ObjectNode> objects) throws InterruptedException {
     TestCluster cluster = new TestCluster(stack, name, name);
     Bundle bundle = new Bundle(objects);
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
 
     cluster.awaitReady(1, 1).deleteAndAwaitGone(bundle);
 

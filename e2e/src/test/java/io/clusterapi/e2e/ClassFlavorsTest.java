@@ -129,7 +129,7 @@ class ClassFlavorsTest {
     List<ObjectNode> copies =
         objects.stream()
             .filter(ClassFlavorsTest::isOfClass)
-            .map(object -> ClassCluster.yaml(object.toString().replace(VERSIONS.get(0), version)))
+            .map(object -> ClassCluster.yaml(object.toString().replace(VERSIONS.getFirst(), version)))
             .map(Conversion::toStorage)
             .toList();
     for (ObjectNode copy : copies) {
@@ -149,7 +149,7 @@ class ClassFlavorsTest {
   }
 
   static List<ObjectNode> generate(ClassCluster one, String provider, String... source) {
-    String image = "ubuntu-2404-kube-" + VERSIONS.get(0);
+    String image = "ubuntu-2404-kube-" + VERSIONS.getFirst();
     Map<String, String> values =
         Map.of(
             "VSPHERE_TEMPLATE",
@@ -177,7 +177,7 @@ class ClassFlavorsTest {
                 "cluster",
                 one.cluster().name(),
                 "--target-namespace=" + one.cluster().namespace(),
-                "--kubernetes-version=" + VERSIONS.get(0),
+                "--kubernetes-version=" + VERSIONS.getFirst(),
                 "--control-plane-machine-count=1",
                 "--worker-machine-count=1"));
     if (!provider.equals("docker")) {
@@ -188,7 +188,7 @@ class ClassFlavorsTest {
     if (arguments.stream().anyMatch(argument -> argument.matches("--flavor=(complete|aks).*"))) {
       ProviderCatalog.named(provider)
           .orElseThrow()
-          .templateDefaults(VERSIONS.get(0))
+          .templateDefaults(VERSIONS.getFirst())
           .forEach(all::putIfAbsent);
     }
     var printed = one.clusterctl(all, "", arguments.toArray(String[]::new));

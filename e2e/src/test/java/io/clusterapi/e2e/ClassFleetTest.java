@@ -47,7 +47,7 @@ class ClassFleetTest {
     List<ObjectNode> example =
         Bundle.read(
                 Files.readString(Settings.root().resolve("examples/aws-topology.yaml")),
-                name -> Optional.empty())
+                _ -> Optional.empty())
             .objects();
     ObjectNode clusterClass = example.get(1);
     ObjectNode workers = ClassCluster.workers(clusterClass.get("spec"));

@@ -84,7 +84,7 @@ class CompleteClassTest {
     Bundle file =
         new Recipe(cloud, namespace, first.name(), values.get("KUBERNETES_VERSION"), 1, 0)
             .strictBundle(CompleteFlavor.TOPOLOGY, List.of(values));
-    file.apply(stack.api(), line -> {});
+    file.apply(stack.api(), _ -> {});
     first.awaitReady(1, 0);
     if (cloud.equals("vsphere")) {
       declareZone("zone-a", "cluster-1");
@@ -114,7 +114,7 @@ class CompleteClassTest {
         .containsOnly("deployed");
     second.delete();
     second.awaitGone();
-    file.delete(stack.api(), Settings.patience(), line -> {});
+    file.delete(stack.api(), Settings.patience(), _ -> {});
     for (TestCluster cluster : List.of(first, second)) {
       assertThat(stack.ledger().history(cluster.name())).isNotEmpty();
       assertThat(stack.ledger().live(cluster.name())).isEmpty();
@@ -145,7 +145,7 @@ class CompleteClassTest {
                 "-i=" + cloud,
                 "--flavor=" + CompleteFlavor.TOPOLOGY)
             .out();
-    List<ObjectNode> objects = Bundle.read(manifest, name -> Optional.empty()).objects();
+    List<ObjectNode> objects = Bundle.read(manifest, _ -> Optional.empty()).objects();
     assertThat(objects)
         .extracting(object -> object.path("kind").asText())
         .isSubsetOf("Cluster", "Secret", "AzureClusterIdentity");
@@ -184,6 +184,6 @@ class CompleteClassTest {
           placementConstraint: {resourcePool: %1$s}
         """
             .formatted(zone, computeCluster);
-    Bundle.read(manifest, name -> Optional.empty()).apply(stack.api(), line -> {});
+    Bundle.read(manifest, _ -> Optional.empty()).apply(stack.api(), _ -> {});
   }
 }

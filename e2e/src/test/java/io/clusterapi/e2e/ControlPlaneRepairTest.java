@@ -51,7 +51,7 @@ class ControlPlaneRepairTest {
     try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
       clouds.rule("ec2:RunInstances", "error");
       clouds.begin();
-      bundle.apply(stack.api(), line -> {});
+      bundle.apply(stack.api(), _ -> {});
       cluster.await("a first Machine", () -> !names().isEmpty());
       String first = names().iterator().next();
       mark(first);

@@ -41,7 +41,7 @@ class DeletionPreviewTest {
         region,
         "ec2",
         "Action=CreateVolume&Size=100&AvailabilityZone=" + region + "a" + TAG.formatted("volume"));
-    String vpc = stack.ledger().live("shop", "vpc").get(0).id();
+    String vpc = stack.ledger().live("shop", "vpc").getFirst().id();
     String group =
         clouds
             .callAws(

@@ -39,7 +39,7 @@ class EtcdMembersTest {
   @Test
   void theClusterKeepsItsData() throws Exception {
     Bundle bundle = cluster.builtIn(1, 1);
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     cluster.awaitReady(1, 1);
     try (KubernetesClient client = WorkloadCluster.client(cluster)) {
       client

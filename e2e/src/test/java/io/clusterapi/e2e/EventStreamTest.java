@@ -78,7 +78,7 @@ class EventStreamTest {
   @BeforeAll
   void oneLife() throws InterruptedException {
     Bundle bundle = cluster.builtIn(1, 1);
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     cluster.awaitReady(1, 1);
     cluster.deleteAndAwaitGone(bundle);
     Awaitility.await("the Cluster's tombstones")
@@ -141,7 +141,7 @@ class EventStreamTest {
     events.forEach(
         event ->
             partitions
-                .computeIfAbsent(event.record().topic(), topic -> new TreeSet<>())
+                .computeIfAbsent(event.record().topic(), _ -> new TreeSet<>())
                 .add(event.record().partition()));
     assertThat(partitions).allSatisfy((topic, used) -> assertThat(used).as(topic).hasSize(1));
   }

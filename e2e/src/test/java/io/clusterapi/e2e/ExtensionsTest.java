@@ -42,10 +42,10 @@ class ExtensionsTest {
           "AfterWorkersUpgrade",
           "AfterClusterUpgrade",
           "BeforeClusterDelete");
-  private static final Behaviour PASS = (request, answer) -> {};
+  private static final Behaviour PASS = (_, _) -> {};
   private static final Behaviour HOLD =
-      (request, answer) -> answer.put("retryAfterSeconds", 1).put("message", "not yet");
-  private static final Behaviour HANG = (request, answer) -> new CountDownLatch(1).await();
+      (_, answer) -> answer.put("retryAfterSeconds", 1).put("message", "not yet");
+  private static final Behaviour HANG = (_, _) -> new CountDownLatch(1).await();
 
   private final Stack stack;
 
@@ -66,14 +66,14 @@ class ExtensionsTest {
           .on("BeforeClusterDelete", HOLD);
       extension.on(
           "DiscoverVariables",
-          (request, answer) ->
+          (_, answer) ->
               answer.setAll(
                   ClassCluster.yaml(
                       "variables: [{name: size, required: true, schema: {openAPIV3Schema: {type: string, default: m5.xlarge}}}]")));
       extension.on("GeneratePatches", ExtensionsTest::setSize);
       extension.on(
           "ValidateTopology",
-          (request, answer) -> answer.put("status", "Failure").put("message", "no budget"));
+          (_, answer) -> answer.put("status", "Failure").put("message", "no budget"));
       register("stranger", stranger, "elsewhere");
       register("extended", extension, cluster.namespace());
       List<ObjectNode> objects =
@@ -166,7 +166,7 @@ class ExtensionsTest {
       awaitMessage(
           cluster, "the extension on-beforeclustercreate.troubled failed: no answer within 2 s");
       extension.on(
-          "BeforeClusterCreate", (request, answer) -> answer.put("message", "x".repeat(4 << 20)));
+          "BeforeClusterCreate", (_, answer) -> answer.put("message", "x".repeat(4 << 20)));
       awaitMessage(cluster, "the response is larger than 3145728 bytes");
       stack
           .api()
@@ -199,7 +199,7 @@ class ExtensionsTest {
       AtomicBoolean servesAgain = new AtomicBoolean();
       extension.on(
           "BeforeClusterCreate",
-          (request, answer) -> {
+          (_, answer) -> {
             answer.put("retryAfterSeconds", 60);
             servesAgain.set(true);
           });

@@ -49,7 +49,7 @@ abstract class HeldClustersCase {
   }
 
   void declare(String version, int workers) throws IOException {
-    new Bundle(manifests(version, workers)).apply(stack.api(), line -> {});
+    new Bundle(manifests(version, workers)).apply(stack.api(), _ -> {});
   }
 
   List<ObjectNode> manifests(String version, int workers) throws IOException {

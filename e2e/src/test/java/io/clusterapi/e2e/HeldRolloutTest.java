@@ -123,7 +123,7 @@ class HeldRolloutTest extends HeldClustersCase {
     for (TestCluster cluster : both) {
       cluster.awaitGone();
     }
-    new Bundle(manifests(NEW, 2)).delete(stack.api(), Duration.ZERO, line -> {});
+    new Bundle(manifests(NEW, 2)).delete(stack.api(), Duration.ZERO, _ -> {});
     stack.api().delete(OPERATIONS, "MaintenanceWindow", NAMESPACE, "nights");
   }
 
@@ -166,7 +166,7 @@ class HeldRolloutTest extends HeldClustersCase {
         variables.add(yaml("{name: machineType, value: nonesuch}"));
       }
     }
-    new Bundle(broken).apply(stack.api(), line -> {});
+    new Bundle(broken).apply(stack.api(), _ -> {});
     await(shop, "two Machines that cannot start", () -> shop.machines().size() == 7);
     window(Instant.now().plus(Duration.ofHours(3)));
     await(shop, "a closed window", () -> state(shop).closed());
@@ -180,9 +180,9 @@ class HeldRolloutTest extends HeldClustersCase {
 
   private void holdAnotherBootstrapConfigurationOfAPool() {
     ClassCluster objects = new ClassCluster(stack, plain);
-    String pool = name(objects.all("MachinePool").get(0));
+    String pool = name(objects.all("MachinePool").getFirst());
     JsonNode launchTemplate =
-        objects.all("AWSMachinePool").get(0).at("/status/launchTemplateVersion");
+        objects.all("AWSMachinePool").getFirst().at("/status/launchTemplateVersion");
     ObjectNode next =
         objects.all("KubeadmConfig").stream()
             .filter(config -> name(config).equals(pool))
@@ -210,7 +210,7 @@ class HeldRolloutTest extends HeldClustersCase {
     awaitRest();
     List<String> held = objects.machineNames();
     assertThat(held).containsAll(before);
-    assertThat(objects.all("AWSMachinePool").get(0).at("/status/launchTemplateVersion"))
+    assertThat(objects.all("AWSMachinePool").getFirst().at("/status/launchTemplateVersion"))
         .isEqualTo(launchTemplate);
 
     window(Instant.now());
@@ -222,7 +222,7 @@ class HeldRolloutTest extends HeldClustersCase {
   private void holdAnEditThatFollowsANewWindowAndPrunesItsTemplate() throws IOException {
     stack.api().delete(OPERATIONS, "MaintenanceWindow", NAMESPACE, "nights");
     await(plain, "the end of its holds", () -> state(plain) == null);
-    ObjectNode workers = new ClassCluster(stack, plain).all("MachineDeployment").get(0);
+    ObjectNode workers = new ClassCluster(stack, plain).all("MachineDeployment").getFirst();
     String template = workers.at("/spec/template/spec/infrastructureRef/name").asText();
 
     String clusters = Topics.CLUSTER_DESIRED.name();

@@ -138,7 +138,7 @@ class HeldRotationTest extends HeldClustersCase {
     ObjectNode labels = yaml("metadata: {labels: {team: a}}");
     ClassCluster objects = new ClassCluster(stack, plain);
     for (String kind : List.of("KubeadmControlPlane", "MachineDeployment", "MachinePool")) {
-      ObjectNode owner = objects.all(kind).get(0);
+      ObjectNode owner = objects.all(kind).getFirst();
       ObjectNode patch = yaml("spec: {}");
       patch
           .withObject("/spec")

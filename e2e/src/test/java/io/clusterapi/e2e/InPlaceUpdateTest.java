@@ -76,7 +76,7 @@ definitions:
         TestExtension rival = TestUpdater.covering()) {
       extension.on(
           "UpdateMachine",
-          (request, answer) ->
+          (_, answer) ->
               answer.put("status", "Failure").put("message", "cannot write " + SECRET));
       TestUpdater.register(stack.api(), "updater", extension, cluster.namespace());
       TestUpdater.register(stack.api(), "rival", rival, cluster.namespace());
@@ -88,7 +88,7 @@ definitions:
       awaitTwoMachines(cluster, "it returned Failure: cannot write");
       extension.on(
           "UpdateMachine",
-          (request, answer) -> answer.put("retryAfterSeconds", 1).put("message", "writing"));
+          (_, answer) -> answer.put("retryAfterSeconds", 1).put("message", "writing"));
       awaitTwoMachines(cluster, "In-place update in progress: writing");
 
       List<Component> services =
@@ -156,7 +156,7 @@ definitions:
     Bundle bundle =
         new Recipe(cloud, cluster.namespace(), cluster.name(), Recipe.KUBERNETES, 1, 1)
             .bundle(List.of());
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     List<String> uids = uids(cluster.awaitReady(1, 1));
     try (TestExtension extension = TestUpdater.covering("files").on("UpdateMachine", this::write)) {
       TestUpdater.register(stack.api(), cloud, extension, cluster.namespace());
@@ -169,7 +169,7 @@ definitions:
                 .noneMatch(conditions -> conditions.contains("in place: "));
             assertKept(new ClassCluster(stack, cluster), uids);
             return written.containsValue("hello")
-                && cluster.workerMachines().get(0).at("/status/phase").asText().equals("Running");
+                && cluster.workerMachines().getFirst().at("/status/phase").asText().equals("Running");
           });
       assertThat(uids(cluster.awaitReady(1, 1))).isEqualTo(uids);
     } finally {
@@ -216,21 +216,21 @@ definitions:
     Bundle bundle =
         new Recipe("aws", cluster.namespace(), cluster.name(), Recipe.KUBERNETES, 1, 1)
             .bundle(List.of());
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     List<String> uids = uids(cluster.awaitReady(1, 1));
     try (TestExtension extension = TestUpdater.covering("files")) {
-      extension.on("UpdateMachine", (request, answer) -> answer.put("updateStatus", "Failed"));
+      extension.on("UpdateMachine", (_, answer) -> answer.put("updateStatus", "Failed"));
       TestUpdater.register(stack.api(), "failing", extension, cluster.namespace());
       TestUpdater.addFile(stack.api(), cluster.namespace(), cluster.name() + "-md-0", "hello");
       cluster.await(
           "the failure",
-          () -> cluster.workerMachines().get(0).toString().contains("InPlaceUpdateFailed"));
+          () -> cluster.workerMachines().getFirst().toString().contains("InPlaceUpdateFailed"));
 
       extension.on(
-          "UpdateMachine", (request, answer) -> answer.put("updateStatus", "CompletedButDirty"));
+          "UpdateMachine", (_, answer) -> answer.put("updateStatus", "CompletedButDirty"));
       Thread.sleep(Duration.ofMinutes(5).toMillis());
       assertThat(uids(cluster.awaitReady(1, 1))).isEqualTo(uids);
-      assertThat(cluster.workerMachines().get(0).path("status").toString())
+      assertThat(cluster.workerMachines().getFirst().path("status").toString())
           .contains("NotUpdating", "CompletedButDirty");
     } finally {
       unregister("failing");

@@ -90,7 +90,7 @@ class MachineAgeTest extends HeldClustersCase {
 
   /** An autoscaler owns the size of the pool, and scales the workers while they are replaced. */
   private void keepAnUpgradeHeldAndRenewCertificatesDuringAPause() throws IOException {
-    String pool = name(new ClassCluster(stack, plain).all("MachinePool").get(0));
+    String pool = name(new ClassCluster(stack, plain).all("MachinePool").getFirst());
     patch(
         TestCluster.CORE,
         "MachinePool",
@@ -104,13 +104,13 @@ class MachineAgeTest extends HeldClustersCase {
     patch(TestCluster.CORE, "Cluster", "shop", "spec: {topology: {version: " + NEW + "}}");
     clusterctl("rollout pause policy/fleet");
     await(shop, "a held upgrade", () -> isHeld(shop, "RolloutPolicy"));
-    String expiring = name(plain.controlPlaneMachines().get(0));
+    String expiring = name(plain.controlPlaneMachines().getFirst());
     List<String> workers = plain.workerMachines().stream().map(HeldClustersCase::name).toList();
     List<String> held = names(shop);
 
     pass(16);
     await(plain, "a renewal", () -> runs(plain, 3, OLD) && !names(plain).contains(expiring));
-    String renewed = name(plain.controlPlaneMachines().get(0));
+    String renewed = name(plain.controlPlaneMachines().getFirst());
     await(plain, "a hold", () -> isHeld(plain, "replaces 2 Machines because of their age"));
     assertThat(names(plain)).containsAll(workers);
 

@@ -84,7 +84,7 @@ public class MachinePoolTest {
 
     cluster.scale(TestCluster.CORE, "MachinePool", POOL, 1);
     cluster.awaitReady(1, 1).await("one worker", () -> workers(cluster).size() == 1);
-    String first = workers(cluster).get(0);
+    String first = workers(cluster).getFirst();
 
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("spec").putArray("preKubeadmCommands").add("echo changed");
@@ -107,7 +107,7 @@ public class MachinePoolTest {
     String secret =
         "{apiVersion: v1, kind: Secret, metadata: {namespace: pooled, name: registry}, stringData: {auth: %s}}";
     stack.api().apply(ClassCluster.yaml(secret.formatted("old")));
-    String first = workers(cluster).get(0);
+    String first = workers(cluster).getFirst();
     ObjectNode file =
         ClassCluster.yaml(
             "spec: {files: [{path: /etc/auth, contentFrom: {secret: {name: registry, key: auth}}}]}");
@@ -126,7 +126,7 @@ public class MachinePoolTest {
     cluster.await(
         "another worker",
         () -> workers(cluster).size() == 1 && !workers(cluster).contains(providerId));
-    return workers(cluster.awaitReady(1, 1)).get(0);
+    return workers(cluster.awaitReady(1, 1)).getFirst();
   }
 
   private String console(String providerId) throws IOException {
@@ -140,7 +140,7 @@ public class MachinePoolTest {
   @Test
   void windowsWorkersAreRepairedDrainedUpgradedAndRotatedLikeOthers() throws Exception {
     TestCluster cluster = new TestCluster(stack, "default", "windows");
-    withWindows("v1.34.3").apply(stack.api(), line -> {});
+    withWindows("v1.34.3").apply(stack.api(), _ -> {});
     cluster.await("a control plane", cluster::isInitialized);
     WorkloadCluster.installAzureControllers(cluster);
     cluster.awaitReady(1, 2);
@@ -177,7 +177,7 @@ public class MachinePoolTest {
     }
 
     Bundle upgraded = withWindows(Recipe.KUBERNETES);
-    upgraded.apply(stack.api(), line -> {});
+    upgraded.apply(stack.api(), _ -> {});
     cluster.await(
         "the upgrade",
         () ->
@@ -205,7 +205,7 @@ public class MachinePoolTest {
     return new Bundle(
         Stream.of(
                 new Recipe("azure", "default", "windows", version, 1, 0).bundle(List.of()),
-                Bundle.read(example, name -> Optional.empty()))
+                Bundle.read(example, _ -> Optional.empty()))
             .flatMap(bundle -> bundle.objects().stream())
             .toList());
   }

@@ -79,7 +79,7 @@ class ManifestTopicTest {
             """,
             1);
 
-    ManifestResult result = results.get(0);
+    ManifestResult result = results.getFirst();
     assertThat(result.getOutcome()).isEqualTo(Outcome.REFUSED);
     assertThat(result.getCode()).isEqualTo(422);
     assertThat(result.getProblems())

@@ -121,7 +121,7 @@ class MoveTest {
       bundles.add(
           new Recipe(cloud, NAMESPACE, names.get(i), Recipe.KUBERNETES, 1, 1)
               .bundle(List.of(Map.of(EndpointAddresses.VARIABLE, EndpointAddresses.next()))));
-      bundles.get(i).apply(source.api(), line -> {});
+      bundles.get(i).apply(source.api(), _ -> {});
       if (List.of("aws", "azure").contains(cloud) && !pooled.containsKey(cloud)) {
         addPool(cloud, names.get(i));
       }
@@ -147,7 +147,7 @@ class MoveTest {
     Process move = move();
     Commands.awaitStep(move, "Copying");
     move.destroyForcibly().waitFor();
-    assertThatThrownBy(() -> cluster(names.get(0)).scaleWorkers(5))
+    assertThatThrownBy(() -> cluster(names.getFirst()).scaleWorkers(5))
         .hasMessageContaining("is read-only during the move to");
     succeeds(move("--abort"));
     assertEmpty(target);
@@ -184,7 +184,7 @@ class MoveTest {
     assertThat(arrivals).isNotEmpty();
     assertThat(commits(source, begun, "change not in ('DELETED', 'RETRACTED')"))
         .as("the source's decisions, against the first arrival")
-        .allMatch(at -> at < arrivals.get(0));
+        .allMatch(at -> at < arrivals.getFirst());
     moved();
   }
 
@@ -196,7 +196,7 @@ class MoveTest {
   }
 
   private void moveOneClusterThereAndBack() throws Exception {
-    String name = names.get(0);
+    String name = names.getFirst();
     succeeds(move("--cluster", name));
     new TestCluster(target, NAMESPACE, name).awaitReady(1, workers(name, 1));
     assertThat(source.api().names(TestCluster.CORE, "Cluster", NAMESPACE))
@@ -242,7 +242,7 @@ class MoveTest {
     for (String name : names) {
       cluster(name).awaitGone();
     }
-    bundles.forEach(bundle -> bundle.delete(source.api(), Duration.ZERO, line -> {}));
+    bundles.forEach(bundle -> bundle.delete(source.api(), Duration.ZERO, _ -> {}));
   }
 
   private void moved() throws Exception {

@@ -91,8 +91,8 @@ class NodeGroupTest {
 
   @Test
   void itShrinksAndLeavesNothing() throws Exception {
-    Bundle bundle = Bundle.read(MANIFEST, variable -> Optional.empty());
-    bundle.apply(stack.api(), line -> {});
+    Bundle bundle = Bundle.read(MANIFEST, _ -> Optional.empty());
+    bundle.apply(stack.api(), _ -> {});
     try {
       awaitWorkers(2);
       cluster.await(

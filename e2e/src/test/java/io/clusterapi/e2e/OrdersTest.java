@@ -44,7 +44,7 @@ class OrdersTest {
     assertThat(clusterctl("move --from-directory " + folder.resolve("backup")))
         .contains("DeletionRequest orders/kept-", "will be held in the target");
 
-    ObjectNode request = orders.list("DeletionRequest").get(0);
+    ObjectNode request = orders.list("DeletionRequest").getFirst();
     Instant overdue = Instant.parse(request.at("/status/deleteAt").asText()).plusSeconds(30);
     await()
         .atMost(Duration.ofMinutes(6))
@@ -52,7 +52,7 @@ class OrdersTest {
         .until(() -> Instant.now().isAfter(overdue));
     assertThat(orders.findCluster().orElseThrow().path("metadata").has("deletionTimestamp"))
         .isFalse();
-    assertThat(OperationObjects.describe(orders.list("DeletionRequest").get(0))).startsWith("Held");
+    assertThat(OperationObjects.describe(orders.list("DeletionRequest").getFirst())).startsWith("Held");
 
     ObjectNode release = request.objectNode();
     release.withObject("/metadata/annotations").putNull(Orders.HELD);

@@ -65,7 +65,7 @@ class PlaneBackupTest {
       create(0, FIRST_NEW);
       awaitRest();
       List<String> backedUp = machines();
-      String replaced = identity(cluster(ROLLED).workerMachines().get(0));
+      String replaced = identity(cluster(ROLLED).workerMachines().getFirst());
       clusterctl(0, "get account ci --role view -n " + NAMESPACE);
       clusterctl(0, "backup " + file());
       changeTheFleet();
@@ -89,7 +89,7 @@ class PlaneBackupTest {
         assertThat(backedUp).filteredOn(one -> !machines.contains(one)).containsExactly(replaced);
         assertThat(machines).as("with two adopted hosts").hasSize(backedUp.size() + 1);
         // As a GitOps tool would.
-        bundle(FIRST_NEW).apply(plane.api(), line -> {});
+        bundle(FIRST_NEW).apply(plane.api(), _ -> {});
         restart(Component.CLUSTER);
         awaitRest();
         assertThat(machines()).isEqualTo(machines);
@@ -115,7 +115,7 @@ class PlaneBackupTest {
 
   private void changeTheFleet() throws Exception {
     cluster(SCALED).scaleWorkers(2);
-    String old = identity(cluster(ROLLED).workerMachines().get(0));
+    String old = identity(cluster(ROLLED).workerMachines().getFirst());
     clusterctl(
         0, "rollout restart machinedeployment/%s-md-0 -n %s".formatted(name(ROLLED), NAMESPACE));
     cluster(DELETED).delete();
@@ -192,7 +192,7 @@ class PlaneBackupTest {
   }
 
   private void create(int from, int to) throws InterruptedException {
-    IntStream.range(from, to).forEach(number -> bundle(number).apply(plane.api(), line -> {}));
+    IntStream.range(from, to).forEach(number -> bundle(number).apply(plane.api(), _ -> {}));
     for (int number = from; number < to; number++) {
       cluster(number).awaitReady(1, 1);
     }

@@ -211,7 +211,7 @@ class PreflightTest {
 
     workload.delete("policy/v1", "PodDisruptionBudget", "kube-system", "dns");
     cluster.await("the new version", () -> versions(cluster.machines()).equals(List.of(NEW, NEW)));
-    assertThat(OperationObjects.progress(checks(cluster).get(0)).reason())
+    assertThat(OperationObjects.progress(checks(cluster).getFirst()).reason())
         .isEqualTo("PreflightWaived");
   }
 
@@ -224,7 +224,7 @@ class PreflightTest {
                 new ClusterRequest(
                     name, name, Optional.of(OLD), Optional.of(controlPlane), Optional.of(1)),
                 variable -> Optional.ofNullable(values.get(variable))))
-        .apply(stack.api(), line -> {});
+        .apply(stack.api(), _ -> {});
     return new TestCluster(stack, name, name).awaitReady(controlPlane, 1);
   }
 
@@ -262,7 +262,7 @@ class PreflightTest {
   }
 
   private static void apply(ApiClient api, String yaml) {
-    Bundle.read(yaml, name -> Optional.empty()).apply(api, line -> {});
+    Bundle.read(yaml, _ -> Optional.empty()).apply(api, _ -> {});
   }
 
   private static void patch(TestCluster cluster, String yaml) {

@@ -96,7 +96,7 @@ class ProvidersTest {
     }
     for (Made made : all.values()) {
       made.cluster().awaitGone();
-      made.bundle().delete(stack.api(), Duration.ZERO, line -> {});
+      made.bundle().delete(stack.api(), Duration.ZERO, _ -> {});
     }
     assertThat(LedgerReader.read(stack.local().port(Component.SIMULATOR), true))
         .filteredOn(entry -> all.containsKey(entry.path("cloud").asText()))

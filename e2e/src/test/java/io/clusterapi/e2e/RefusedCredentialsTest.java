@@ -151,7 +151,7 @@ class RefusedCredentialsTest {
   }
 
   private void apply(String manifests) {
-    Bundle.read(manifests, name -> Optional.empty()).apply(stack.api(), line -> {});
+    Bundle.read(manifests, _ -> Optional.empty()).apply(stack.api(), _ -> {});
   }
 
   private void awaitReason(String cluster, String reason, Duration limit) {

@@ -25,7 +25,7 @@ enum ReleasedStoreStory {
     // The clients' threads would keep this JVM alive.
     Thread.currentThread()
         .setUncaughtExceptionHandler(
-            (thread, failure) -> {
+            (_, failure) -> {
               failure.printStackTrace();
               System.exit(1);
             });

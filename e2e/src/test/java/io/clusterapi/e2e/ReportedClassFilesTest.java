@@ -58,7 +58,7 @@ class ReportedClassFilesTest {
 
   @AfterEach
   void deleteAll() {
-    new Bundle(applied).delete(stack.api(), Settings.patience(), line -> {});
+    new Bundle(applied).delete(stack.api(), Settings.patience(), _ -> {});
   }
 
   @ParameterizedTest
@@ -74,7 +74,7 @@ class ReportedClassFilesTest {
       case "class-cel-unique-100.yaml" -> build(file, "hosts", 0);
       case "class-optional-variable-unset.yaml" -> {
         ClassCluster login = build(file, "login", 0);
-        assertThat(login.all("KubeadmConfig").get(0).at("/spec/users/0").toString())
+        assertThat(login.all("KubeadmConfig").getFirst().at("/spec/users/0").toString())
             .contains("<no value>");
         assertThat(reconciled(login).path("message").asText())
             .contains("Warning: ClusterClass login, patch p", "line 1: .sshKey has no value");
@@ -95,7 +95,7 @@ class ReportedClassFilesTest {
       case "class-template-long-work.yaml" ->
           checkFailure(file, "busy", "100 million units of work");
       case "class-v1beta1-patch-parent.yaml" ->
-          assertThat(build(file, "dns", 0).all("KubeadmControlPlane").get(0).findPath("dns"))
+          assertThat(build(file, "dns", 0).all("KubeadmControlPlane").getFirst().findPath("dns"))
               .hasToString("{\"imageTag\":\"v1.12.1\"}");
       case "deferred-workers-health-check.yaml" -> checkDeferredWorkers(file);
       case "replicas-million.yaml" -> checkMillion(file);
@@ -152,7 +152,7 @@ class ReportedClassFilesTest {
     apply(file);
     awaitReason(shop, "MachineDeploymentsUpgradeDeferred");
 
-    assertThat(shop.all("MachineHealthCheck").get(0).findValuesAsText("timeoutSeconds"))
+    assertThat(shop.all("MachineHealthCheck").getFirst().findValuesAsText("timeoutSeconds"))
         .containsExactly("60");
     assertThat(versions(shop.cluster().controlPlaneMachines())).containsOnly("v1.35.3");
     assertThat(versions(shop.cluster().workerMachines())).containsExactly("v1.34.6");
@@ -215,7 +215,7 @@ class ReportedClassFilesTest {
         Files.readString(file)
             .replace("name: shop", "name: " + SHOP)
             .replace("namespace: default", "namespace: " + NAMESPACE);
-    for (ObjectNode object : Bundle.read(text, variable -> Optional.empty()).objects()) {
+    for (ObjectNode object : Bundle.read(text, _ -> Optional.empty()).objects()) {
       object.withObject("/metadata").put("namespace", NAMESPACE);
       stack.api().apply(object);
       applied.add(object);

@@ -70,9 +70,9 @@ class ReportedProviderFilesTest {
     bundle =
         new Bundle(
             Manifests.read(text, Limits.DEFAULT).stream().map(ManifestObject::tree).toList());
-    String name = bundle.objects().get(0).at("/metadata/name").asText();
+    String name = bundle.objects().getFirst().at("/metadata/name").asText();
     cluster = new TestCluster(stack, name, name);
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     switch (file) {
       case "aws-own-endpoint-port.yaml" -> checkEndpointPort();
       case "eks-access-entry-node-role.yaml" -> {
@@ -88,7 +88,7 @@ class ReportedProviderFilesTest {
       case "eks-own-endpoint.yaml" -> {
         awaitWorkers(1);
         assertThat(cluster.cluster().orElseThrow().at("/spec/controlPlaneEndpoint"))
-            .isEqualTo(list(CONTROL_PLANE, PLANE).get(0).at("/spec/controlPlaneEndpoint"));
+            .isEqualTo(list(CONTROL_PLANE, PLANE).getFirst().at("/spec/controlPlaneEndpoint"));
       }
       case "eks-workers-never-up-to-date.yaml" -> {
         awaitWorkers(3);
@@ -115,7 +115,7 @@ class ReportedProviderFilesTest {
       }
       case "tags-removed-stay.yaml" -> checkTags();
       case "vsphere-endpoint-filled-later.yaml" ->
-          assertThat(list(AWS, "VSphereCluster").get(0).at("/spec/controlPlaneEndpoint"))
+          assertThat(list(AWS, "VSphereCluster").getFirst().at("/spec/controlPlaneEndpoint"))
               .hasToString("{\"port\":6443}");
       case "vsphere-vip-address.yaml" -> cluster.awaitReady(1, 0);
       default -> throw new AssertionError("state the right outcome of " + file);
@@ -136,7 +136,7 @@ class ReportedProviderFilesTest {
   }
 
   private String describeElb(String action, String type) throws IOException, InterruptedException {
-    String arn = stack.ledger().live(cluster.name(), type).get(0).id();
+    String arn = stack.ledger().live(cluster.name(), type).getFirst().id();
     return clouds.callAws(
         REGION, "elasticloadbalancing", "Version=2015-12-01&Action=" + action + arn);
   }
@@ -148,7 +148,7 @@ class ReportedProviderFilesTest {
     stack.api().delete(BOOTSTRAP, "KubeadmConfig", name, "pool");
     cluster.await(
         "no config", () -> stack.api().get(BOOTSTRAP, "KubeadmConfig", name, "pool").isEmpty());
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     cluster.await(
         "the new bootstrap data",
         () ->

@@ -33,13 +33,13 @@ class RestrictedTopologyTest {
     this.restricted = new ClassCluster(stack, new TestCluster(stack, NAME, NAME));
     String example = Files.readString(Settings.root().resolve("examples/aws-topology.yaml"));
     this.bundle =
-        Bundle.read(example.replace("name: shop", "name: " + NAME), name -> Optional.empty());
+        Bundle.read(example.replace("name: shop", "name: " + NAME), _ -> Optional.empty());
     bundle.objects().forEach(object -> object.withObject("/metadata").put("namespace", NAME));
   }
 
   @AfterEach
   void deleteAll() {
-    bundle.delete(stack.api(), Settings.patience(), line -> {});
+    bundle.delete(stack.api(), Settings.patience(), _ -> {});
   }
 
   @Test
@@ -60,7 +60,7 @@ class RestrictedTopologyTest {
                     value: [{path: /key, contentFrom: {secret: {name: private, key: k}}}]
                 """));
     bundle.objects().subList(0, 3).forEach(input -> setMark(input, "eve"));
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
 
     for (ObjectNode input : bundle.objects().subList(0, 3)) {
       awaitRefusal(input);

@@ -83,8 +83,8 @@ class RotateClusterTest {
     cluster.awaitReady(1, 3);
     String leaked = cluster.kubeconfig();
     Map<String, String> keys = cluster.keys();
-    Bundle.read(RestoreDrill.FOLDER_STORE.replace("default", "rotated"), name -> Optional.empty())
-        .apply(stack.api(), line -> {});
+    Bundle.read(RestoreDrill.FOLDER_STORE.replace("default", "rotated"), _ -> Optional.empty())
+        .apply(stack.api(), _ -> {});
     snapshot(0, "take rotated");
 
     assertThat(rotate(1, "--to undo")).contains("no rotation to undo");

@@ -43,7 +43,7 @@ class SecretsKeyFileTest {
     file = stack.local().options().state().secretsKey();
     oldKey = Files.readString(file).strip().lines().findFirst().orElseThrow();
     for (String value : List.of("Zmlyc3Q=", "c2Vjb25k")) {
-      Bundle.read(SECRET.formatted(value), name -> Optional.empty()).apply(stack.api(), line -> {});
+      Bundle.read(SECRET.formatted(value), _ -> Optional.empty()).apply(stack.api(), _ -> {});
     }
   }
 

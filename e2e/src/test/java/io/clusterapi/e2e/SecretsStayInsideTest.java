@@ -63,7 +63,7 @@ class SecretsStayInsideTest {
       throws InterruptedException, IOException, SQLException {
     Bundle bundle = cluster.builtIn(1, 1);
     bundle.objects().forEach(SecretsStayInsideTest::addInlineSecret);
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     cluster.awaitReady(1, 1);
     Instant ready = Instant.now();
     Map<String, String> canaries = canaries();

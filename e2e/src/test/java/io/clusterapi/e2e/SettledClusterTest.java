@@ -119,7 +119,7 @@ class SettledClusterTest {
   }
 
   private String region() {
-    return list("AWSCluster").get(0).at("/spec/region").asText();
+    return list("AWSCluster").getFirst().at("/spec/region").asText();
   }
 
   private List<ObjectNode> list(String kind) {

@@ -213,6 +213,6 @@ class SharedAzureIdentityTest {
   }
 
   private static void apply(Stack plane, String manifest) {
-    Bundle.read(manifest, name -> Optional.empty()).apply(plane.api(), line -> {});
+    Bundle.read(manifest, _ -> Optional.empty()).apply(plane.api(), _ -> {});
   }
 }

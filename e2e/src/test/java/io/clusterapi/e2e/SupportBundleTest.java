@@ -96,7 +96,7 @@ class SupportBundleTest {
     for (String cloud : CLOUDS.keySet().stream().sorted().toList()) {
       new Recipe(cloud, "finance", "ledger-" + cloud, Recipe.KUBERNETES, 1, 0)
           .bundle(List.of())
-          .apply(stack.api(), line -> {});
+          .apply(stack.api(), _ -> {});
     }
     blockADrain();
     shop.scaleWorkers(2);
@@ -246,7 +246,7 @@ class SupportBundleTest {
   }
 
   private void blockADrain() {
-    ObjectNode worker = shop.workerMachines().get(0);
+    ObjectNode worker = shop.workerMachines().getFirst();
     try (KubernetesClient workload = WorkloadCluster.client(shop)) {
       workload
           .resourceList(
@@ -316,7 +316,7 @@ class SupportBundleTest {
                 ENCRYPTION_KEY,
                 ACCESS_KEY,
                 "http://127.0.0.1:" + stack.local().port(Component.SIMULATOR));
-    Bundle.read(manifest, name -> Optional.empty()).apply(stack.api(), line -> {});
+    Bundle.read(manifest, _ -> Optional.empty()).apply(stack.api(), _ -> {});
   }
 
   private void awaitText(String apiVersion, String kind, String text) {

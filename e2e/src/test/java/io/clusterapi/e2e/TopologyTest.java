@@ -74,7 +74,7 @@ class TopologyTest {
     String example = Files.readString(Settings.root().resolve("examples/aws-topology.yaml"));
     this.bundle =
         Bundle.read(
-            example.replace("version: v1.34.6", "version: v1.33.9"), name -> Optional.empty());
+            example.replace("version: v1.34.6", "version: v1.33.9"), _ -> Optional.empty());
     this.elsewhere =
         new Bundle(bundle.objects().stream().skip(1).map(ObjectNode::deepCopy).toList());
     elsewhere.objects().forEach(one -> one.withObject("/metadata").put("namespace", "classes"));
@@ -82,14 +82,14 @@ class TopologyTest {
 
   @BeforeAll
   void becomesReady() throws InterruptedException {
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     shop.awaitSettled(1, 1);
   }
 
   @AfterAll
   void goesWithItsClassInOneCommand() throws InterruptedException {
-    bundle.delete(stack.api(), Duration.ZERO, line -> {});
-    elsewhere.delete(stack.api(), Duration.ZERO, line -> {});
+    bundle.delete(stack.api(), Duration.ZERO, _ -> {});
+    elsewhere.delete(stack.api(), Duration.ZERO, _ -> {});
     shop.awaitNothingLeft();
     assertThat(stack.ledger().live("shop")).isEmpty();
   }
@@ -314,7 +314,7 @@ class TopologyTest {
                     node -> node.getStatus().getNodeInfo().getKubeletVersion().equals("v1.35.3"));
             var proxy =
                 client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get();
-            assertThat(proxy.getSpec().getTemplate().getSpec().getContainers().get(0).getImage())
+            assertThat(proxy.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage())
                 .endsWith("v1.35.3");
           });
     }
@@ -353,7 +353,7 @@ class TopologyTest {
   @Test
   @Order(7)
   void itIsRebasedToAnotherNamespaceAndFollowsThatClass() throws InterruptedException {
-    elsewhere.apply(stack.api(), line -> {});
+    elsewhere.apply(stack.api(), _ -> {});
     shop.edit(topology -> topology.withObject("/classRef").put("namespace", "classes"));
     soon(
         () ->
@@ -361,14 +361,14 @@ class TopologyTest {
                 .contains("allowed-namespaces does not list namespace default"));
     elsewhere
         .objects()
-        .get(0)
+        .getFirst()
         .withObject("/metadata/annotations")
         .put("topology.cluster.x-k8s.io/allowed-namespaces", "team, default");
-    replacesAsPlanned(0, elsewhere.objects().get(0));
+    replacesAsPlanned(0, elsewhere.objects().getFirst());
     assertThatThrownBy(() -> stack.api().delete(TestCluster.CORE, "ClusterClass", "classes", "aws"))
         .hasMessageContaining("default/shop");
 
-    ObjectNode clusterClass = elsewhere.objects().get(0);
+    ObjectNode clusterClass = elsewhere.objects().getFirst();
     clusterClass
         .withArray("/spec/patches")
         .add(
@@ -384,7 +384,7 @@ class TopologyTest {
           - {op: add, path: /spec/template/spec/kubeadmConfigSpec/preKubeadmCommands, value: [echo hush]}
         """));
     replacesAsPlanned(1, clusterClass);
-    ObjectNode bootstrap = elsewhere.objects().get(elsewhere.objects().size() - 1);
+    ObjectNode bootstrap = elsewhere.objects().getLast();
     bootstrap.withArray("/spec/template/spec/preKubeadmCommands").add("echo hush");
     replacesAsPlanned(1, bootstrap);
 
@@ -445,10 +445,10 @@ class TopologyTest {
         .forEach(match -> ((ObjectNode) match).remove("machineDeploymentClass"));
     ClassCluster alone = new ClassCluster(stack, new TestCluster(stack, "default", "small"));
 
-    small.apply(stack.api(), line -> {});
+    small.apply(stack.api(), _ -> {});
 
     alone.awaitSettled(1, 0);
-    small.delete(stack.api(), Duration.ZERO, line -> {});
+    small.delete(stack.api(), Duration.ZERO, _ -> {});
     alone.awaitNothingLeft();
   }
 
@@ -504,7 +504,7 @@ class TopologyTest {
     stack.api().patch(scaled.path("apiVersion").asText(), "Cluster", "default", "reverted", scaled);
     subject.awaitSettled(1, 0);
     assertThat(topology.get()).contains("diskGiB");
-    own.delete(stack.api(), Duration.ZERO, line -> {});
+    own.delete(stack.api(), Duration.ZERO, _ -> {});
     subject.awaitNothingLeft();
   }
 

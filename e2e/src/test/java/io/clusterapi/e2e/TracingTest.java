@@ -101,8 +101,8 @@ class TracingTest {
   /** The spans from the request for more workers down to the start of an instance. */
   private List<String> findPathOfScaling() {
     return listPaths().stream()
-        .filter(path -> path.get(0).equals("PATCH machinedeployments"))
-        .filter(path -> path.get(path.size() - 1).equals("call RunInstances"))
+        .filter(path -> path.getFirst().equals("PATCH machinedeployments"))
+        .filter(path -> path.getLast().equals("call RunInstances"))
         .findFirst()
         .orElse(List.of());
   }
@@ -113,9 +113,9 @@ class TracingTest {
     for (Span last : spans.values()) {
       List<String> path = new ArrayList<>();
       for (Span span = last; span != null; span = spans.get(span.parent())) {
-        path.add(0, span.name());
+        path.addFirst(span.name());
       }
-      paths.putIfAbsent(path.get(0) + " " + last.name(), path);
+      paths.putIfAbsent(path.getFirst() + " " + last.name(), path);
     }
     return paths.values();
   }
@@ -126,10 +126,10 @@ class TracingTest {
       for (ByteString scope : read(resource, 2)) {
         for (ByteString span : read(scope, 2)) {
           spans.put(
-              read(span, 2).get(0),
+              read(span, 2).getFirst(),
               new Span(
                   read(span, 4).stream().findFirst().orElse(ByteString.EMPTY),
-                  read(span, 5).get(0).toStringUtf8(),
+                  read(span, 5).getFirst().toStringUtf8(),
                   span.toString(StandardCharsets.ISO_8859_1)));
         }
       }

@@ -49,8 +49,8 @@ final class UnfinishedWork {
 
   UnfinishedWork(StoredRelease release, ReleasedStore store, ApiClient api) {
     this.release = release;
-    this.rotationName = store.listNames("CredentialRotation").get(0);
-    this.requestName = store.listNames("DeletionRequest").get(0);
+    this.rotationName = store.listNames("CredentialRotation").getFirst();
+    this.requestName = store.listNames("DeletionRequest").getFirst();
     this.store = store;
     this.api = api;
   }
@@ -137,7 +137,7 @@ final class UnfinishedWork {
     Path kubeconfig = writeKubeconfig(folder);
     assertThat(ApiClient.of(kubeconfig).delete("v1", "ConfigMap", NAMESPACE, "precious")).isTrue();
 
-    String younger = store.findNewMachines(api).get(0);
+    String younger = store.findNewMachines(api).getFirst();
     String report =
         store.clusterctl(
             0,

@@ -142,7 +142,7 @@ class UpgradeTest {
       throws InterruptedException {
     new Recipe(cloud, "default", cloud, "v1.33.4", controlPlane, workers)
         .bundle(List.of())
-        .apply(stack.api(), line -> {});
+        .apply(stack.api(), _ -> {});
     return new TestCluster(stack, "default", cloud).awaitReady(controlPlane, workers);
   }
 
@@ -214,6 +214,6 @@ class UpgradeTest {
   }
 
   private static String image(PodSpec pod) {
-    return pod.getContainers().get(0).getImage();
+    return pod.getContainers().getFirst().getImage();
   }
 }

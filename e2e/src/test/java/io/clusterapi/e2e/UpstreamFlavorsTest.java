@@ -157,7 +157,7 @@ class UpstreamFlavorsTest {
     }
     try {
       Outcome outcome =
-          refusals.isEmpty() ? awaitOutcome(cluster) : new Outcome("api", refusals.get(0));
+          refusals.isEmpty() ? awaitOutcome(cluster) : new Outcome("api", refusals.getFirst());
       System.out.printf(
           "flavor %s %s %s%n", name(file), outcome.end(), outcome.refusal().replace('\n', ' '));
       assertThat(outcome.end())
@@ -265,7 +265,7 @@ class UpstreamFlavorsTest {
                 group.put("replicas", group.path("replicas").asInt() + 1);
               });
     } else {
-      ObjectNode group = groups.get(0);
+      ObjectNode group = groups.getFirst();
       cluster.scale(
           TestCluster.CORE,
           group.path("kind").asText(),
@@ -325,7 +325,7 @@ class UpstreamFlavorsTest {
               CLUSTER.formatted(
                   cluster.name(),
                   cluster.namespace(),
-                  objects.get(0).at("/metadata/name").asText(),
+                  objects.getFirst().at("/metadata/name").asText(),
                   Recipe.KUBERNETES)));
     }
     return objects;

@@ -62,7 +62,7 @@ class UpstreamManifestTest {
 
   @BeforeAll
   void becomesReady() throws InterruptedException {
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     cluster.awaitReady(3, 2);
   }
 

@@ -80,7 +80,7 @@ class UpstreamMoveTest {
     for (TestCluster cluster : clusters) {
       cluster.awaitGone();
     }
-    bundles.forEach(bundle -> bundle.delete(stack.api(), Duration.ZERO, line -> {}));
+    bundles.forEach(bundle -> bundle.delete(stack.api(), Duration.ZERO, _ -> {}));
     assertThat(ledger(true)).as("left in the clouds").isSubsetOf(foreign);
   }
 
@@ -103,8 +103,8 @@ class UpstreamMoveTest {
                     .formatted(NAMESPACE, Recipe.KUBERNETES)
                     .split(" "));
     assertThat(generated.code()).as(generated.err()).isZero();
-    bundles.add(Bundle.read(generated.out(), variable -> Optional.empty()));
-    bundles.forEach(bundle -> bundle.apply(stack.api(), line -> {}));
+    bundles.add(Bundle.read(generated.out(), _ -> Optional.empty()));
+    bundles.forEach(bundle -> bundle.apply(stack.api(), _ -> {}));
     awaitRest();
     return ofClass;
   }

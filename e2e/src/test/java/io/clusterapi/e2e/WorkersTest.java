@@ -53,7 +53,7 @@ class WorkersTest {
 
   @BeforeAll
   void becomesReady() throws InterruptedException {
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     cluster.awaitReady(1, 3);
     workload = WorkloadCluster.client(cluster);
   }
@@ -299,7 +299,7 @@ class WorkersTest {
   }
 
   private void apply(String manifest) {
-    Bundle.read(manifest, name -> Optional.empty()).apply(stack.api(), line -> {});
+    Bundle.read(manifest, _ -> Optional.empty()).apply(stack.api(), _ -> {});
   }
 
   private Set<String> names() {

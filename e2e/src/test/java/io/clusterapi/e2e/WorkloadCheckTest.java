@@ -60,7 +60,7 @@ class WorkloadCheckTest extends HeldClustersCase {
     for (TestCluster cluster : both) {
       cluster.awaitGone();
     }
-    new Bundle(manifests(NEW, 2)).delete(stack.api(), Duration.ZERO, line -> {});
+    new Bundle(manifests(NEW, 2)).delete(stack.api(), Duration.ZERO, _ -> {});
   }
 
   private void applyTheCheck() throws IOException {

@@ -119,7 +119,7 @@ class YoungerHostsTest {
       throws InterruptedException {
     new Recipe(cloud, NAMESPACE, name, Recipe.KUBERNETES, controlPlane, workers)
         .bundle(List.of())
-        .apply(plane.api(), line -> {});
+        .apply(plane.api(), _ -> {});
     apply(
         CORE,
         "MachineHealthCheck",

@@ -58,7 +58,7 @@ public final class EventCodec {
   public byte[] encode(SpecificRecord event) {
     BinaryMessageEncoder<SpecificRecord> encoder =
         encoders.computeIfAbsent(
-            event.getClass(), type -> new BinaryMessageEncoder<>(MODEL, event.getSchema(), true));
+            event.getClass(), _ -> new BinaryMessageEncoder<>(MODEL, event.getSchema(), true));
     return encode(encoder, event);
   }
 
@@ -81,7 +81,7 @@ public final class EventCodec {
   public SpecificRecord decode(byte[] bytes) {
     Schema writer = findWriter(bytes);
     return read(
-        readers.computeIfAbsent(KnownSchemas.fingerprint(bytes), unused -> reader(writer)),
+        readers.computeIfAbsent(KnownSchemas.fingerprint(bytes), _ -> reader(writer)),
         writer,
         bytes);
   }

@@ -59,7 +59,7 @@ public final class KnownSchemas implements SchemaStore {
       return Optional.of(new Schema.Parser().parse(text))
           .filter(schema -> schema.getType() == Schema.Type.RECORD)
           .filter(schema -> SchemaNormalization.parsingFingerprint64(schema) == fingerprint);
-    } catch (RuntimeException notASchema) {
+    } catch (RuntimeException _) {
       return Optional.empty();
     }
   }

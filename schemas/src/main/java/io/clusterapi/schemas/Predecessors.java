@@ -47,7 +47,7 @@ public final class Predecessors {
     for (KafkaFuture<Void> removal : removals) {
       try {
         removal.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      } catch (ExecutionException | TimeoutException e) {
+      } catch (ExecutionException | TimeoutException _) {
         // For example because the group has no members.
       }
     }
@@ -73,7 +73,7 @@ public final class Predecessors {
           .map(GroupListing::groupId)
           .filter(groups::contains)
           .toList();
-    } catch (ExecutionException e) {
+    } catch (ExecutionException _) {
       return groups;
     }
   }

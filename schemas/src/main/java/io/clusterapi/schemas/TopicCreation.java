@@ -74,7 +74,7 @@ public final class TopicCreation {
   /** The same with an open connection. */
   public static int createMissing(Admin admin, int partitions, short replication, Duration timeout)
       throws TimeoutException, ExecutionException, InterruptedException {
-    return createMissing(admin, name -> partitions, replication, timeout);
+    return createMissing(admin, _ -> partitions, replication, timeout);
   }
 
   /** The same with a number of partitions for each topic. */

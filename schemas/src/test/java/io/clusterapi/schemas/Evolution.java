@@ -79,7 +79,7 @@ final class Evolution {
   private Schema symbols(Schema schema) {
     return named.computeIfAbsent(
         schema.getFullName(),
-        name -> {
+        _ -> {
           List<String> symbols = new ArrayList<>(schema.getEnumSymbols());
           if (forward) {
             symbols.add(ADDED_SYMBOL);

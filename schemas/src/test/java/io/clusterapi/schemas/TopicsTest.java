@@ -85,7 +85,7 @@ class TopicsTest {
   }
 
   private static boolean isState(Class<? extends SpecificRecord> type) {
-    Schema.Field first = ReleasedSchemas.schemaOf(type).getFields().get(0);
+    Schema.Field first = ReleasedSchemas.schemaOf(type).getFields().getFirst();
     return first.schema().getFullName().equals(Meta.class.getName());
   }
 

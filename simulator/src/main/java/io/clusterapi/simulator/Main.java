@@ -60,7 +60,7 @@ public final class Main {
           Simulator.start(
               settings,
               Main::kubernetes,
-              ownerOnly ? PeerUsers.ownerAndRoot() : connection -> true);
+              ownerOnly ? PeerUsers.ownerAndRoot() : _ -> true);
     } catch (IllegalArgumentException | IllegalStateException e) {
       System.err.println(e.getMessage());
       System.exit(1);

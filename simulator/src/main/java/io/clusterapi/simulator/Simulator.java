@@ -151,7 +151,7 @@ public final class Simulator implements AutoCloseable {
    *     uses the folder
    */
   public static Simulator start(SimulatorSettings settings, KubernetesFactory kubernetes) {
-    return start(settings, kubernetes, connection -> true);
+    return start(settings, kubernetes, _ -> true);
   }
 
   /** The same, and the clouds' port serves only the admitted connections. */
@@ -181,7 +181,7 @@ public final class Simulator implements AutoCloseable {
       FileLock held;
       try {
         held = channel.tryLock();
-      } catch (OverlappingFileLockException e) {
+      } catch (OverlappingFileLockException _) {
         held = null;
       }
       if (held == null) {
@@ -310,16 +310,16 @@ public final class Simulator implements AutoCloseable {
   public void close() {
     try {
       vertx.close().toCompletionStage().toCompletableFuture().get(700, TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (ExecutionException | TimeoutException _) {
       // its threads are daemons of a process that ends; nothing on disk depends on them
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     boots.shutdownNow();
     try {
       // An interrupted boot may still write its machine's file.
       boots.awaitTermination(2, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     try {

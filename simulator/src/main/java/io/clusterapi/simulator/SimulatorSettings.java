@@ -136,7 +136,7 @@ public record SimulatorSettings(
       if (value >= 0) {
         return value;
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // answered below
     }
     throw new IllegalArgumentException(name + " must be a number from 0 up, found: " + text);

@@ -29,12 +29,12 @@ final class Timers implements Scheduler {
   @Override
   public void after(Duration delay, Runnable act) {
     if (delay.isZero()) {
-      vertx.getOrCreateContext().runOnContext(unused -> act.run());
+      vertx.getOrCreateContext().runOnContext(_ -> act.run());
       return;
     }
     Timer timer = new Timer(delay, act);
     pending.add(timer);
-    vertx.setTimer(delay.toMillis(), id -> fire(timer));
+    vertx.setTimer(delay.toMillis(), _ -> fire(timer));
   }
 
   /** Runs each pending act whose delay is at most this long. */

@@ -59,7 +59,7 @@ class BootToNodeTest {
                           .iamInstanceProfile(
                               p -> p.name("control-plane.cluster-api-provider-aws.sigs.k8s.io")))
               .instances()
-              .get(0)
+              .getFirst()
               .instanceId();
       String instance = id;
       await().until(() -> simulator.machines().isRunning(instance));

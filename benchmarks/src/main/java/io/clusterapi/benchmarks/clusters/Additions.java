@@ -28,7 +28,7 @@ public final class Additions {
   /** Adds a MachineHealthCheck of all Machines. */
   public static void addHealthCheck(ApiClient api, String namespace, String cluster) {
     Map<String, String> values = Map.of("CLUSTER_NAME", cluster, "NAMESPACE", namespace);
-    Bundle.read(HEALTH_CHECK, Values.from(List.of(values))).apply(api, line -> {});
+    Bundle.read(HEALTH_CHECK, Values.from(List.of(values))).apply(api, _ -> {});
   }
 
   /** Adds the MachinePool of the built-in template, without instances. */

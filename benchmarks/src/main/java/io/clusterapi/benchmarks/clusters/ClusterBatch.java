@@ -205,7 +205,7 @@ public final class ClusterBatch implements AutoCloseable {
     long deadline = System.nanoTime() + patience.toNanos();
     withWriters(
         number -> {
-          bundles.get(number).apply(api, line -> {});
+          bundles.get(number).apply(api, _ -> {});
           appliedAt[number] = now();
           if (shape.waiting()) {
             await(ready.get(number), deadline, name(number), "ready");
@@ -240,7 +240,7 @@ public final class ClusterBatch implements AutoCloseable {
 
   /** Deletes the manifests' objects that outlive their Cluster, such as templates. */
   public void deleteRest() {
-    withWriters(number -> bundles.get(number).delete(api, Duration.ZERO, line -> {}));
+    withWriters(number -> bundles.get(number).delete(api, Duration.ZERO, _ -> {}));
   }
 
   private void withWriters(IntConsumer work) {
@@ -267,7 +267,7 @@ public final class ClusterBatch implements AutoCloseable {
         throw failure;
       }
       throw new IllegalStateException(e.getCause());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("The benchmark was interrupted.", "");
     } finally {
@@ -286,7 +286,7 @@ public final class ClusterBatch implements AutoCloseable {
                     .map(each -> each.path("status").path("conditions").toString())
                     .orElse("there is no such Cluster"));
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("The benchmark was interrupted.", "");
     }

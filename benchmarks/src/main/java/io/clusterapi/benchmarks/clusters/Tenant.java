@@ -31,7 +31,7 @@ public final class Tenant implements AutoCloseable {
   public Tenant(ApiClient api, String namespace, String example) {
     this.api = api;
     this.namespace = namespace;
-    List<ObjectNode> objects = Bundle.read(example, variable -> Optional.empty()).objects();
+    List<ObjectNode> objects = Bundle.read(example, _ -> Optional.empty()).objects();
     objects.forEach(object -> object.withObject("/metadata").put("namespace", namespace));
     this.cluster = objects.get(0);
     this.clusterClass = objects.get(1);

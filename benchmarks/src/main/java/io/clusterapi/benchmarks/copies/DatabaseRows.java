@@ -91,7 +91,7 @@ final class DatabaseRows {
       rewritten.put(copy, rewrite(copy));
     }
     for (var table : rowsByTable.entrySet()) {
-      String values = String.join(",", Collections.nCopies(table.getValue().get(0).size(), "?"));
+      String values = String.join(",", Collections.nCopies(table.getValue().getFirst().size(), "?"));
       try (PreparedStatement insert =
           database.prepareStatement(
               "insert into %s values (%s)".formatted(table.getKey(), values))) {

@@ -62,7 +62,7 @@ public final class PatchedFleet {
 
   /** Returns when every cluster passes the check and has a pinned image. */
   public void enable() throws Exception {
-    bundle.apply(api, line -> {});
+    bundle.apply(api, _ -> {});
     await("pass the check", size, this::countPassing);
     await("have a pinned image", size, this::countPinned);
   }
@@ -86,7 +86,7 @@ public final class PatchedFleet {
     ApiClient workload =
         ApiClient.of(
             Kubeconfig.ofSecret(api.get("v1", "Secret", Fleet.NAMESPACE, secret).orElseThrow()),
-            warning -> {});
+            _ -> {});
     try {
       pauseDns(workload, true);
       await("fail the check", 1, () -> probe.countWithCondition(Clearance.CONDITION, "False"));

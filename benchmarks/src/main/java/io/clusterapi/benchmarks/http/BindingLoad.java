@@ -75,7 +75,7 @@ public final class BindingLoad implements AutoCloseable {
   public void close() throws IOException {
     try {
       api.send("DELETE", core, "");
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

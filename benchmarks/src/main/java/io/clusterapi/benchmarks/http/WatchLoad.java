@@ -133,7 +133,7 @@ public final class WatchLoad {
           }
           standing.countDown();
           try (Stream<String> lines = watch.body()) {
-            lines.takeWhile(line -> !closing).forEach(this::saw);
+            lines.takeWhile(_ -> !closing).forEach(this::saw);
           }
           if (!closing) {
             ended.incrementAndGet();

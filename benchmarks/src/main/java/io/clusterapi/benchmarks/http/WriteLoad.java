@@ -50,7 +50,7 @@ public final class WriteLoad {
       seconds.add((System.nanoTime() - began) / 1e9);
     } catch (Failure | IOException refused) {
       failures.add(refused.toString());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       failures.add("interrupted");
     }

@@ -94,7 +94,7 @@ public final class CommandTap implements AutoCloseable {
     ended.set(true);
     try {
       thread.join(5_000);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

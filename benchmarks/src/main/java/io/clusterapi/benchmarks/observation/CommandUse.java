@@ -35,7 +35,7 @@ public record CommandUse(int exitCode, String output, double seconds, long peakB
   private static long readPeak(Process process) {
     try {
       return ProcessUse.peakBytes(process.pid());
-    } catch (IllegalStateException ended) {
+    } catch (IllegalStateException _) {
       return 0;
     }
   }

@@ -60,9 +60,9 @@ final class ProcessUse {
           new String(process.getInputStream().readAllBytes(), UTF_8).lines().toList();
       process.waitFor();
       return classes(lines);
-    } catch (IOException noJcmd) {
+    } catch (IOException _) {
       return Map.of();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Map.of();
     }
@@ -124,7 +124,7 @@ final class ProcessUse {
   private static long proportionalBytes(long pid) {
     try {
       return readBytes(pid, "smaps_rollup", "Pss:");
-    } catch (IOException ended) {
+    } catch (IOException _) {
       return 0;
     }
   }

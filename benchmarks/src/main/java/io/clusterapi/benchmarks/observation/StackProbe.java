@@ -350,7 +350,7 @@ public final class StackProbe implements AutoCloseable {
       return false;
     } catch (SQLException e) {
       throw new IllegalStateException("Cannot read the journals: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }

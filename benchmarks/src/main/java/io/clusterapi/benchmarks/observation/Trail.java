@@ -61,7 +61,7 @@ public final class Trail implements AutoCloseable {
         }
       }
       first.forEach(
-          (step, after) -> steps.computeIfAbsent(step, absent -> new ArrayList<>()).add(after));
+          (step, after) -> steps.computeIfAbsent(step, _ -> new ArrayList<>()).add(after));
     }
   }
 

@@ -83,9 +83,9 @@ public record Environment(
       String said =
           new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
       return process.waitFor() == 0 ? said : "";
-    } catch (IOException noGit) {
+    } catch (IOException _) {
       return "";
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return "";
     }

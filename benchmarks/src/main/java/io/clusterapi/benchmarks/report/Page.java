@@ -84,7 +84,7 @@ public final class Page {
     if ("note".equals(kind)) {
       return result.stream()
           .flatMap(run -> run.notes().stream())
-          .reduce("", (earlier, later) -> later);
+          .reduce("", (_, later) -> later);
     }
     if ("plot".equals(kind)) {
       return result

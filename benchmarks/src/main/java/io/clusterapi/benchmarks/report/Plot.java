@@ -59,8 +59,8 @@ public record Plot(String title, String unit, Shape shape, List<Point> points) {
       int height = most <= 0 ? 0 : (int) Math.round(point.value() / most * 7);
       line.append(HEIGHTS.charAt(Math.max(0, Math.min(7, height))));
     }
-    String from = points.isEmpty() ? "" : points.get(0).label();
-    String to = points.isEmpty() ? "" : points.get(points.size() - 1).label();
+    String from = points.isEmpty() ? "" : points.getFirst().label();
+    String to = points.isEmpty() ? "" : points.getLast().label();
     return List.of(
         line.toString(), "%s to %s, highest %s".formatted(from, to, Figures.text(most, unit)));
   }

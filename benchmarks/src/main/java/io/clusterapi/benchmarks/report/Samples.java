@@ -14,7 +14,7 @@ public final class Samples {
 
   /** Notes a value. */
   public void add(String name, String unit, double value) {
-    values.computeIfAbsent(name, absent -> new ArrayList<>()).add(value);
+    values.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
     units.put(name, unit);
   }
 

@@ -62,7 +62,7 @@ public final class Yardstick {
           }
           Thread.sleep(PAUSE_MILLIS);
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

@@ -235,7 +235,7 @@ public final class BenchStack implements AutoCloseable {
     end();
     try {
       Runtime.getRuntime().removeShutdownHook(atExit);
-    } catch (IllegalStateException ending) {
+    } catch (IllegalStateException _) {
       // The JVM is shutting down, so the hook has started and cannot be removed.
       return;
     }

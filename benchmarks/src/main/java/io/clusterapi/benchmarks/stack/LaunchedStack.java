@@ -87,7 +87,7 @@ public final class LaunchedStack implements AutoCloseable {
   public void close() throws IOException {
     try {
       stop();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return;
     }

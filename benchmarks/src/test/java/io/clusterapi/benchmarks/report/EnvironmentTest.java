@@ -37,7 +37,7 @@ class EnvironmentTest {
     try {
       git("--version");
       return true;
-    } catch (IOException missing) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -53,7 +53,7 @@ class MeasurementTest {
   void aCourseHasItsHighestWhereMostHappened() {
     Plot course = Plots.course("", "", List.of(0.0, 10.0, 10.0, 9.99));
 
-    assertThat(course.lines().get(0)).hasSize(60).startsWith("▃").endsWith("█");
+    assertThat(course.lines().getFirst()).hasSize(60).startsWith("▃").endsWith("█");
   }
 
   @Test

@@ -19,7 +19,7 @@ class CpuLimitTest {
     Process busy = new ProcessBuilder("sh", "-c", "trap exit TERM; while :; do :; done").start();
     try {
       double share;
-      try (CpuLimit limit = new CpuLimit(List.of(busy.toHandle()), 0.02)) {
+      try (CpuLimit _ = new CpuLimit(List.of(busy.toHandle()), 0.02)) {
         long start = System.nanoTime();
         long before = CpuLimit.cpuNanos(busy.toHandle());
         while (CpuLimit.cpuNanos(busy.toHandle()) - before < WORK.toNanos()) {

@@ -48,7 +48,7 @@ public record Access(JsonNode grant, String key) {
   public boolean isSignerAmong(String trusted) {
     try {
       return Pem.certificates(trusted).contains(Pem.certificate(authorities()));
-    } catch (PemException e) {
+    } catch (PemException _) {
       return false;
     }
   }
@@ -124,7 +124,7 @@ public record Access(JsonNode grant, String key) {
             .putObject("user")
             .putObject("exec")
             .put("apiVersion", EXEC_VERSION)
-            .put("command", command.get(0))
+            .put("command", command.getFirst())
             .put("interactiveMode", "IfAvailable")
             .put("provideClusterInfo", true);
     command.stream().skip(1).forEach(exec.putArray("args")::add);

@@ -43,7 +43,7 @@ public record AccessCache(Path file) {
       JsonNode stored = Mapper.json().readTree(Files.readString(file));
       return Optional.of(new Access(stored.path("grant"), stored.path("key").asText()))
           .filter(access -> now.plus(RENEW_BEFORE).isBefore(access.end()));
-    } catch (IOException | DateTimeParseException e) {
+    } catch (IOException | DateTimeParseException _) {
       return Optional.empty();
     }
   }

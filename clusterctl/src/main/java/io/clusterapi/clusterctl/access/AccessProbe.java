@@ -53,7 +53,7 @@ public final class AccessProbe {
       }
     } catch (IOException e) {
       return e.getCause() instanceof CertificateException;
-    } catch (PkiException | IllegalArgumentException damagedCache) {
+    } catch (PkiException | IllegalArgumentException _) {
       return true;
     }
   }

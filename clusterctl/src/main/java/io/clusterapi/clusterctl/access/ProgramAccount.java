@@ -162,7 +162,7 @@ public record ProgramAccount(ApiClient api, String namespace, String name) {
                       Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8))));
     }
     own.serverName()
-        .filter(any -> otherServer.isEmpty())
+        .filter(_ -> otherServer.isEmpty())
         .ifPresent(host -> cluster.put("tls-server-name", host));
     addEntry(config, "user").set("token", status.path("token"));
     addEntry(config, "context").put("cluster", name).put("user", name).put("namespace", namespace);

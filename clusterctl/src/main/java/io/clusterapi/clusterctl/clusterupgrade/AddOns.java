@@ -76,7 +76,7 @@ final class AddOns {
       return selector.isEmpty()
           ? List.of()
           : workload.list("v1", "Pod", "kube-system", selector).items();
-    } catch (Failure unreadable) {
+    } catch (Failure _) {
       // The Pods only explain the wait, so the upgrade goes on without them.
       return List.of();
     }

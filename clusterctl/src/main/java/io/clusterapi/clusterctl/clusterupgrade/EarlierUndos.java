@@ -89,6 +89,6 @@ public record EarlierUndos(UpgradeFacts facts, List<ObjectNode> restores) {
   }
 
   private MachineGroup controlPlane() {
-    return facts.groups().get(0);
+    return facts.groups().getFirst();
   }
 }

@@ -44,7 +44,7 @@ public record PreflightClient(ApiClient api, ObjectNode cluster) {
     api.create(check);
     try {
       return await(namespace, name, patience);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("Interrupted.", "");
     } finally {
@@ -56,14 +56,14 @@ public record PreflightClient(ApiClient api, ObjectNode cluster) {
       throws InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
     Semaphore news = new Semaphore(0);
-    try (Watch watch =
+    try (Watch _ =
         api.watch(
             OperationObjects.API_VERSION,
             KIND,
             namespace,
             "",
             news::release,
-            event -> news.release())) {
+            _ -> news.release())) {
       do {
         news.drainPermits();
         ObjectNode check =

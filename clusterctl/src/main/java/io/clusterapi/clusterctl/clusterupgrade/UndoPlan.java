@@ -38,7 +38,7 @@ public final class UndoPlan {
     this.candidates = snapshots;
     UpgradePlanning.checkUndo(facts);
     this.snapshot =
-        begun && !snapshots.isEmpty() ? snapshots.get(0) : chooseSnapshot(facts, snapshots);
+        begun && !snapshots.isEmpty() ? snapshots.getFirst() : chooseSnapshot(facts, snapshots);
     this.stage =
         UpgradePlanning.planUndo(facts, UpgradeRequest.of(versionOf(snapshot), List.of(), images));
   }
@@ -48,7 +48,7 @@ public final class UndoPlan {
     String newest =
         Stream.concat(
                 Stream.of(facts.declared()),
-                facts.groups().get(0).machines().stream()
+                facts.groups().getFirst().machines().stream()
                     .map(machine -> machine.at("/spec/version").asText(facts.declared())))
             .max(Comparator.comparing(UpgradeRequest::parse))
             .orElseThrow();

@@ -24,7 +24,7 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
   /** Gives all groups the older version at once, since the restore waits for it. */
   public void declare(UndoPlan plan) {
     Stage stage = plan.stage();
-    if (stage.rollouts().get(0).ofTopology()) {
+    if (stage.rollouts().getFirst().ofTopology()) {
       cluster.change(objects -> declareTopology(objects.cluster(), stage));
     } else {
       cluster.change(

@@ -22,7 +22,7 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
   public void run(UpgradePlan plan) {
     for (Stage stage : plan.stages()) {
       String version = stage.version();
-      if (stage.rollouts().get(0).ofTopology()) {
+      if (stage.rollouts().getFirst().ofTopology()) {
         cluster.until(objects -> declareTopology(objects.cluster(), stage), this::detail);
       }
       for (Rollout rollout : stage.rollouts()) {
@@ -120,9 +120,9 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
       return cluster
           .api()
           .get("v1", "Secret", cluster.namespace(), cluster.name() + "-kubeconfig")
-          .map(secret -> ApiClient.of(Kubeconfig.ofSecret(secret), warning -> {}))
+          .map(secret -> ApiClient.of(Kubeconfig.ofSecret(secret), _ -> {}))
           .filter(ApiClient::ready);
-    } catch (Failure noAccess) {
+    } catch (Failure _) {
       return Optional.empty();
     }
   }

@@ -141,7 +141,7 @@ public final class Clusterctl implements Runnable {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionStrategy(Clusterctl::execute);
     line.setParameterExceptionHandler(
-        (wrong, given) -> {
+        (wrong, _) -> {
           terminal.err().println("error: " + told(wrong));
           terminal
               .err()
@@ -152,7 +152,7 @@ public final class Clusterctl implements Runnable {
           return CommandLine.ExitCode.USAGE;
         });
     line.setExecutionExceptionHandler(
-        (failure, command, parsed) -> {
+        (failure, _, _) -> {
           if (failure instanceof ProposalRefused refused) {
             terminal.err().println("error: " + refused.text());
             return ExitCodes.FAILED;
@@ -222,7 +222,7 @@ public final class Clusterctl implements Runnable {
 
   private static String told(CommandLine.ParameterException wrong) {
     if (wrong instanceof CommandLine.UnmatchedArgumentException unmatched) {
-      String given = unmatched.getUnmatched().get(0);
+      String given = unmatched.getUnmatched().getFirst();
       List<String> suggestions =
           unmatched.getSuggestions().stream()
               .filter(name -> !given.isEmpty() && name.startsWith(given.substring(0, 1)))

@@ -96,7 +96,7 @@ record ComponentsFile(String version, String text) {
           .max(
               Comparator.comparing((String name) -> new Semver(name).getPreRelease().isEmpty())
                   .thenComparing(Semver::new));
-    } catch (IOException missing) {
+    } catch (IOException _) {
       // Reading the file reports the missing folder.
       return Optional.empty();
     }
@@ -127,7 +127,7 @@ record ComponentsFile(String version, String text) {
       }
     } catch (IOException | IllegalArgumentException e) {
       throw new Failure("Cannot read %s: %s.".formatted(address, PlainWords.of(e)), remedy);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("Interrupted while reading " + address + ".", "");
     }

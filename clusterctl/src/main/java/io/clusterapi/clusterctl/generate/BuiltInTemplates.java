@@ -25,7 +25,7 @@ public final class BuiltInTemplates {
    * @throws Failure when there is none, with the existing ones
    */
   public static String read(String infrastructure, String flavor) {
-    return read(infrastructure, flavor, variable -> Optional.empty());
+    return read(infrastructure, flavor, _ -> Optional.empty());
   }
 
   /** The text of a template, with the CNI plugin and the optional parts that the values choose. */

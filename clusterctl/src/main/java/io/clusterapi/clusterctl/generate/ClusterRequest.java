@@ -62,7 +62,7 @@ public record ClusterRequest(
       if (Integer.parseInt(text.strip()) >= least) {
         return text.strip();
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // reported below
     }
     throw new Failure(

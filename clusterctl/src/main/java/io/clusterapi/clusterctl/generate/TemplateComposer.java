@@ -147,8 +147,8 @@ final class TemplateComposer {
             tags.stream()
                 .map(tag -> "\"%d\" \"%s\"".formatted(minor(tag), tag))
                 .collect(Collectors.joining(" ")),
-            minor(tags.get(0)),
-            minor(tags.get(tags.size() - 1)));
+            minor(tags.getFirst()),
+            minor(tags.getLast()));
   }
 
   private static int minor(String tag) {

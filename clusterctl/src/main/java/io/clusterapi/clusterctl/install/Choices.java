@@ -102,7 +102,7 @@ public record Choices(
   /** These choices with the kinds of Helm add-ons passed on by the host, or left to it. */
   public Choices servingHelm(boolean served) {
     Map<String, String> all = new TreeMap<>(settings);
-    all.compute(LeftVersions.HELM_KEY, (key, before) -> served ? "true" : null);
+    all.compute(LeftVersions.HELM_KEY, (_, _) -> served ? "true" : null);
     return ChoicesBuilder.builder(this).settings(all).build();
   }
 

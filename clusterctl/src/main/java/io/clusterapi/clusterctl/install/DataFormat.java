@@ -57,7 +57,7 @@ public record DataFormat(
 
   private boolean acceptsTablesOf(DataFormat writer) {
     return featureLevel > 0
-        && parseVersion(migrations.get(migrations.size() - 1)) >= writer.oldestBuild;
+        && parseVersion(migrations.getLast()) >= writer.oldestBuild;
   }
 
   private static int parseVersion(String migration) {

@@ -110,7 +110,7 @@ final class ForeignChecks {
       throw Text.failure(collision, "Use the built-in add-ons, or add --helm-addons=false.");
     }
     if (!kept.isEmpty()) {
-      throw Text.failure(collision, "The gateway must serve " + kept.get(0) + ".");
+      throw Text.failure(collision, "The gateway must serve " + kept.getFirst() + ".");
     }
     throw Text.failure(
         collision,

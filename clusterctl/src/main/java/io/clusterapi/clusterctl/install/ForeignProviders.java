@@ -88,7 +88,7 @@ final class ForeignProviders {
       copy.withObject("/metadata").remove("namespace");
     } else if (id.namespace().isEmpty()) {
       copy.withObject("/metadata")
-          .put("namespace", ObjectId.of(provider.ofKind(NAMESPACE).get(0)).name());
+          .put("namespace", ObjectId.of(provider.ofKind(NAMESPACE).getFirst()).name());
     }
     return copy;
   }
@@ -118,7 +118,7 @@ final class ForeignProviders {
           List.of(definition),
           () ->
               host.get(definition).stream()
-                  .map(found -> definition + " is being deleted")
+                  .map(_ -> definition + " is being deleted")
                   .toList());
     }
   }

@@ -26,7 +26,7 @@ record ForeignRecord(String label, String version, List<ObjectId> objects) {
   private static ForeignRecord read(ObjectNode map) {
     try {
       return Mapper.json().readValue(map.path("data").path(KEY).asText(), ForeignRecord.class);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw Text.failure(
           "The key %s of %s in capi-system is unreadable.".formatted(KEY, ObjectId.of(map)),
           "Delete the unreadable ConfigMap, and install the provider again.");

@@ -148,7 +148,7 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
                           id.namespace(),
                           "",
                           changed::release,
-                          event -> changed.release())));
+                          _ -> changed.release())));
       long tellEvery = Math.min(TELL_EVERY.toNanos(), patience.toNanos() / 2);
       long tellAt = System.nanoTime() + tellEvery;
       Set<String> told = new HashSet<>();
@@ -181,7 +181,7 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
               "Fix the cause, then run the command again.");
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw Text.failure("Interrupted while waiting.", "Run the command again to resume.");
     } finally {

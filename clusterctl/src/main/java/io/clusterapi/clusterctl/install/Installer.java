@@ -108,7 +108,7 @@ public final class Installer {
       host.say("Waiting for the services");
       workloads.awaitReady(release);
       components.forEach(provider -> workloads.awaitRollout(others.listWorkloads(provider)));
-      store.prune(id -> true);
+      store.prune(_ -> true);
       HostNotes.nameClustersWithoutNamespace(host);
       host.say("The management cluster is ready. Next: clusterctl generate cluster NAME");
     } else {

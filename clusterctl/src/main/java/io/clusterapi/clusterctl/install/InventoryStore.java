@@ -83,7 +83,7 @@ final class InventoryStore {
   private Inventory remember(ObjectNode map) {
     try {
       stored = JSON.readValue(map.path("data").path(KEY).asText(), Inventory.class);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       stored = null;
     }
     if (stored == null || stored.release() == null) {

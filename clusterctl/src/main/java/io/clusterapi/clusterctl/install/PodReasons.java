@@ -24,7 +24,7 @@ record PodReasons(Host host) {
     String why = Readiness.why(pod);
     try {
       return why + (Readiness.runs(pod) ? readLog(pod) : readWarning(pod));
-    } catch (Failure unreadable) {
+    } catch (Failure _) {
       return why;
     }
   }

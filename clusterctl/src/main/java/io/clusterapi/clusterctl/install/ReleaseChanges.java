@@ -53,7 +53,7 @@ final class ReleaseChanges {
       if (ObjectId.of(object).runsPods()) {
         tags.put(
             ObjectId.of(object).name(),
-            Release.images(List.of(object)).get(0).replaceFirst(".*:", ""));
+            Release.images(List.of(object)).getFirst().replaceFirst(".*:", ""));
       }
     }
     return tags;

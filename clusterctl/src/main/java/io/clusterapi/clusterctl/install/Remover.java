@@ -182,7 +182,7 @@ public final class Remover {
     }
     try {
       return !managedBy(owners).isEmpty();
-    } catch (Failure cutOff) {
+    } catch (Failure _) {
       return false;
     }
   }

@@ -35,7 +35,7 @@ final class StorageCheck {
             + Text.some(names)
             + ".",
         "Make one the default:\n  kubectl annotate --overwrite storageclass %s \\\n    %s=true"
-            .formatted(names.get(0), IS_DEFAULT));
+            .formatted(names.getFirst(), IS_DEFAULT));
   }
 
   private static boolean isDefault(JsonNode storageClass) {

@@ -100,7 +100,7 @@ public final class Upgrader {
     host.say(rolls ? ROLL : START);
     orGoBack(rolls ? () -> workloads.roll(next, false) : () -> start(next));
     host.say(rolls ? PRUNE_ROLLED : PRUNE);
-    store.prune(id -> true);
+    store.prune(_ -> true);
     store.save(store.current().in(Inventory.Phase.INSTALLED));
     MonitoringCheck.warn(host, next);
     host.say("The management plane runs " + next.title() + ".");
@@ -240,7 +240,7 @@ public final class Upgrader {
       start(old);
     }
     store.save(store.current().installing(old));
-    store.prune(id -> true);
+    store.prune(_ -> true);
     host.say("The management plane runs " + old.title() + ".");
   }
 }

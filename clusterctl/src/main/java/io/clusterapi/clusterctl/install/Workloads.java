@@ -141,7 +141,7 @@ record Workloads(Host host) {
     host.delete(TRIAL_POD);
     host.await(
         List.of(TRIAL_POD),
-        () -> host.get(TRIAL_POD).stream().map(pod -> TRIAL_POD + " is still running").toList());
+        () -> host.get(TRIAL_POD).stream().map(_ -> TRIAL_POD + " is still running").toList());
   }
 
   private static ObjectNode trialPod(ObjectNode deployment) {

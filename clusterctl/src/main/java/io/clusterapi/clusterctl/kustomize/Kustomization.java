@@ -51,7 +51,7 @@ public final class Kustomization {
 
   private void addFolder(URI parent, JsonNode name, List<ObjectNode> objects) {
     URI folder = parent.resolve(name.asText() + "/");
-    add(folder, documents(read(folder, "kustomization.yaml")).get(0), objects);
+    add(folder, documents(read(folder, "kustomization.yaml")).getFirst(), objects);
   }
 
   private void add(URI folder, JsonNode kustomization, List<ObjectNode> objects) {
@@ -115,7 +115,7 @@ public final class Kustomization {
         entry.has("path")
             ? read(folder, entry.path("path").asText())
             : entry.path("patch").asText();
-    JsonNode patch = documents(text).get(0);
+    JsonNode patch = documents(text).getFirst();
     boolean targeted = entry.has("target");
     String kind = (targeted ? entry.at("/target/kind") : patch.path("kind")).asText();
     String names = (targeted ? entry.at("/target/name") : patch.at("/metadata/name")).asText(".*");
@@ -156,7 +156,7 @@ public final class Kustomization {
   }
 
   private static ObjectNode configMap(String name, List<ObjectNode> objects) {
-    return matching("ConfigMap", Pattern.quote(name), objects).get(0);
+    return matching("ConfigMap", Pattern.quote(name), objects).getFirst();
   }
 
   private static List<ObjectNode> matching(String kind, String names, List<ObjectNode> objects) {

@@ -29,7 +29,7 @@ final class CallbackListener implements AutoCloseable {
   CallbackListener(int port) {
     try {
       server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure(
           "The port " + port + " of 127.0.0.1 cannot be opened.",
           "Stop the program that uses the port, or choose another port with --callback-port.");

@@ -169,7 +169,7 @@ public record KubeconfigFile(Path path) {
       } finally {
         Files.deleteIfExists(lock);
       }
-    } catch (FileAlreadyExistsException e) {
+    } catch (FileAlreadyExistsException _) {
       throw new Failure(
           "Another program is changing the kubeconfig " + path + ".",
           "If no other program is changing the kubeconfig, delete the leftover lock file "
@@ -188,7 +188,7 @@ public record KubeconfigFile(Path path) {
     } catch (CharConversionException e) {
       throw new Failure(
           "The kubeconfig %s cannot be read: %s.".formatted(path, e.getMessage()), "");
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw refuseFile();
     }
   }

@@ -112,7 +112,7 @@ public final class LoginApi {
       throw new Failure(
           "%s cannot be reached: %s.".formatted(server, PlainWords.of(e)),
           "Check the URL and your network, and run the command again.");
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("Interrupted while waiting for " + server + ".", "");
     }
@@ -121,7 +121,7 @@ public final class LoginApi {
   private static JsonNode parse(byte[] body) {
     try {
       return Mapper.json().readTree(body);
-    } catch (IOException notJson) {
+    } catch (IOException _) {
       return MissingNode.getInstance();
     }
   }

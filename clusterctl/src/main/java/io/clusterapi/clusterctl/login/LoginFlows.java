@@ -131,7 +131,7 @@ public record LoginFlows(
   private static void pause(long seconds) {
     try {
       Thread.sleep(seconds * 1_000);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("Interrupted while waiting for the login.", "");
     }

@@ -69,7 +69,7 @@ public record SavedLogin(KubeconfigFile kubeconfig, String context, Path directo
     try {
       return Optional.of(Files.readString(directory.resolve(TOKEN)).strip())
           .filter(token -> !token.isEmpty());
-    } catch (IOException none) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

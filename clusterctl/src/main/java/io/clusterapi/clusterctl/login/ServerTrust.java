@@ -54,7 +54,7 @@ public record ServerTrust(
     try {
       check(server, authority);
       return true;
-    } catch (LoginApi.Untrusted | PemException e) {
+    } catch (LoginApi.Untrusted | PemException _) {
       return false;
     }
   }
@@ -64,7 +64,7 @@ public record ServerTrust(
     String offered =
         new LoginApi(server, Optional.of(reader)).describe().path("certificateAuthority").asText();
     List<X509Certificate> candidates = new ArrayList<>(parseOffered(offered));
-    candidates.add(reader.chain.get(reader.chain.size() - 1));
+    candidates.add(reader.chain.getLast());
     return Signers.find(reader.chain, candidates)
         .orElseThrow(
             () ->
@@ -75,7 +75,7 @@ public record ServerTrust(
   private static List<X509Certificate> parseOffered(String pem) {
     try {
       return Pem.certificates(pem);
-    } catch (PemException none) {
+    } catch (PemException _) {
       return List.of();
     }
   }

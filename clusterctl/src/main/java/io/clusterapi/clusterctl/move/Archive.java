@@ -100,11 +100,11 @@ final class Archive implements Store {
         throw damaged(file);
       }
       return new Archive(file, cipher, index).verified();
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       throw new Failure(
           "The passphrase does not decrypt " + file + ".",
           "Use the passphrase that the archive was written with.");
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       throw damaged(file);
     }
   }
@@ -184,7 +184,7 @@ final class Archive implements Store {
         throw damaged(file);
       }
       return Optional.of(files);
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (IOException | GeneralSecurityException _) {
       throw damaged(file);
     }
   }
@@ -234,7 +234,7 @@ final class Archive implements Store {
         items.add(item);
       }
       return items;
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (IOException | GeneralSecurityException _) {
       throw damaged(file);
     }
   }

@@ -58,7 +58,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> leavingProbl
     }
     for (MoveEntry entry : entries) {
       if (entry.type() == MoveEntry.Type.OBJECT && entry.namespace().isEmpty()) {
-        uses.computeIfAbsent(References.every(entry.kind()), all -> new HashSet<>())
+        uses.computeIfAbsent(References.every(entry.kind()), _ -> new HashSet<>())
             .add(entry.key());
       }
     }

@@ -87,7 +87,7 @@ final class Exported {
           Optional.of(
                   "upstream Cluster API has no deletion protection, so %s will no longer be protected."
                       .formatted(key))
-              .filter(loss -> Protection.isOn(object));
+              .filter(_ -> Protection.isOn(object));
       case "EtcdSnapshot" ->
           Optional.of(
               "the EtcdSnapshot objects are removed. Their files remain in the SnapshotStores,"
@@ -101,13 +101,13 @@ final class Exported {
                   key
                       + " is still in progress. Finish or undo the rotation before you move the cluster, because"
                       + " upstream Cluster API cannot add a control-plane Machine during a rotation.")
-              .filter(loss -> OperationObjects.isUnfinishedRotation(object));
+              .filter(_ -> OperationObjects.isUnfinishedRotation(object));
       case "SnapshotStore", "EtcdRestore", "UpgradeCheck", "AccessGrant" -> Optional.empty();
       default ->
           Optional.of(
                   key
                       + " will have no effect on the moved clusters, because upstream Cluster API does not have this kind.")
-              .filter(loss -> OperationKinds.contains(MovingObjects.kind(object)));
+              .filter(_ -> OperationKinds.contains(MovingObjects.kind(object)));
     };
   }
 

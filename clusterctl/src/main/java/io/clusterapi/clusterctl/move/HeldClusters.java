@@ -40,7 +40,7 @@ public final class HeldClusters {
       out.accept("No cluster is held.");
       return false;
     }
-    ReleaseForecast forecast = new ReleaseForecast(plane, held, true, line -> {});
+    ReleaseForecast forecast = new ReleaseForecast(plane, held, true, _ -> {});
     for (ClusterName one : held) {
       out.accept("Held: " + one + (forecast.isStored(one) ? "" : " (only in the cloud)"));
       List<String> reasons = describe(forecast.findAll(one));

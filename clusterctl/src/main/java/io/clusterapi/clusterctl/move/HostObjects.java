@@ -23,7 +23,7 @@ final class HostObjects {
     Map<MoveEntry, ObjectNode> found = new LinkedHashMap<>();
     for (MoveEntry entry : entries) {
       if (taken
-          .computeIfAbsent(List.of(entry.kind(), entry.namespace()), key -> names(api, entry))
+          .computeIfAbsent(List.of(entry.kind(), entry.namespace()), _ -> names(api, entry))
           .contains(entry.name())) {
         api.get("v1", entry.kind(), entry.namespace(), entry.name())
             .ifPresent(object -> found.put(entry, object));

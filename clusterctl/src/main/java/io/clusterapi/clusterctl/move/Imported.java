@@ -99,7 +99,7 @@ final class Imported implements Store {
     }
     try {
       return Conversion.toStorage(object);
-    } catch (ConversionRefused e) {
+    } catch (ConversionRefused _) {
       return object;
     }
   }
@@ -113,7 +113,7 @@ final class Imported implements Store {
               Optional.empty(),
               FieldValidation.IGNORE)
           .object();
-    } catch (AdmissionRefused refused) {
+    } catch (AdmissionRefused _) {
       return object;
     }
   }
@@ -208,7 +208,7 @@ final class Imported implements Store {
               error ->
                   objects.refuse(
                       object, "is rejected: " + error.answer() + ".\nCorrect it in upstream."));
-    } catch (IllegalArgumentException | UncheckedIOException unreadable) {
+    } catch (IllegalArgumentException | UncheckedIOException _) {
       objects.refuse(object, "has a status that cannot be read.\nCorrect it in upstream.");
     }
   }

@@ -155,7 +155,7 @@ public final class InPlaceRestore {
     open.filter(move -> move.phase().decided()).ifPresent(move -> plane.finish(move, List::of));
     out.accept("Comparing the objects with the cloud resources");
     Map<ClusterName, HeldCluster> held = new TreeMap<>();
-    PlaneComparison.run(plane, cluster -> true, out)
+    PlaneComparison.run(plane, _ -> true, out)
         .forEach(
             (cluster, differences) ->
                 held.put(cluster, new HeldCluster(cluster, HeldClusters.describe(differences))));

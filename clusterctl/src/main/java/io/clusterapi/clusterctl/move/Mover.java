@@ -404,7 +404,7 @@ public final class Mover {
               .formatted(
                   source.name(),
                   plan.namespaces().size() == 1
-                      ? "the namespace " + plan.namespaces().get(0)
+                      ? "the namespace " + plan.namespaces().getFirst()
                       : "any namespace"),
           "List the clusters with kubectl get clusters -A, and specify the namespace with -n.");
     }

@@ -43,7 +43,7 @@ record Patience(Duration limit) {
     }
     try {
       Thread.sleep(PAUSE_MILLIS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("The move was interrupted.", "");
     }

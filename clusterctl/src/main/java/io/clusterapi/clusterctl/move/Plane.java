@@ -147,7 +147,7 @@ public final class Plane implements Store {
 
   @Override
   public List<MoveItem> read(List<MoveEntry> page) {
-    return service(page.get(0).service()).read(page);
+    return service(page.getFirst().service()).read(page);
   }
 
   /** The features above the plane's feature level. */
@@ -173,7 +173,7 @@ public final class Plane implements Store {
     List<T> answers = new ArrayList<>();
     patience.until(
         at(owner) + " to " + what, () -> step.apply(backups(owner)).map(answers::add).isPresent());
-    return answers.get(0);
+    return answers.getFirst();
   }
 
   /** The move that has not ended. */
@@ -250,7 +250,7 @@ public final class Plane implements Store {
   private List<Finding> survey(Move move, List<MoveEntry> entries) {
     List<Finding> findings = new ArrayList<>();
     for (List<MoveEntry> page : Pages.of(entries, SURVEYED_AT_ONCE)) {
-      findings.addAll(service(page.get(0).service()).survey(move.id(), page));
+      findings.addAll(service(page.getFirst().service()).survey(move.id(), page));
     }
     return findings;
   }
@@ -287,7 +287,7 @@ public final class Plane implements Store {
 
   void write(Move move, List<MoveItem> page) {
     if (!page.isEmpty()) {
-      service(page.get(0).entry().service()).write(move.id(), page);
+      service(page.getFirst().entry().service()).write(move.id(), page);
     }
   }
 
@@ -305,7 +305,7 @@ public final class Plane implements Store {
     services.values().forEach(service -> service.advance(move, Move.Phase.HELD));
     if (move.givesUp()) {
       Pages.of(givenUp.get())
-          .forEach(page -> service(page.get(0).service()).remove(move.id(), page));
+          .forEach(page -> service(page.getFirst().service()).remove(move.id(), page));
       settle(move);
     }
     services.descendingMap().values().forEach(service -> service.release(move.id()));

@@ -94,7 +94,7 @@ final class PlaneComparison {
 
   /** Only what the planners of the wanted clusters would do. It asks no cloud. */
   static PlaneComparison ofPlanners(Plane plane, Predicate<ClusterName> wanted) {
-    PlaneComparison comparison = new PlaneComparison(plane, line -> {});
+    PlaneComparison comparison = new PlaneComparison(plane, _ -> {});
     comparison
         .readEntries(wanted)
         .forEach((cluster, owners) -> comparison.compare(cluster, owners, false));
@@ -118,7 +118,7 @@ final class PlaneComparison {
   Optional<Hosts> findHosts(ClusterName cluster) {
     return Optional.ofNullable(hosts.get(cluster))
         .filter(
-            any -> withCreations(cluster).stream().noneMatch(one -> one.type() == Type.UNCHECKED));
+            _ -> withCreations(cluster).stream().noneMatch(one -> one.type() == Type.UNCHECKED));
   }
 
   /** The instances that the cloud has of a cluster, and the management plane lacks. */
@@ -146,7 +146,7 @@ final class PlaneComparison {
     for (MoveEntry entry : entries) {
       if (entry.type() == MoveEntry.Type.OBJECT && !entry.cluster().isEmpty()) {
         ClusterName cluster = clusterOf(entry);
-        services.computeIfAbsent(cluster, any -> new TreeSet<>()).add(entry.service());
+        services.computeIfAbsent(cluster, _ -> new TreeSet<>()).add(entry.service());
         if (MovePlan.isCluster(entry)) {
           clusters.add(cluster);
         } else if (isOpenOrder(entry)) {
@@ -165,7 +165,7 @@ final class PlaneComparison {
 
   /** A search finds the resources of all clusters, so the others must name theirs too. */
   private void compareStored(Predicate<ClusterName> wanted) {
-    readEntries(any -> true)
+    readEntries(_ -> true)
         .forEach((cluster, owners) -> compare(cluster, owners, wanted.test(cluster)));
     for (Owner owner : plane.owners()) {
       plane
@@ -227,13 +227,13 @@ final class PlaneComparison {
               (mark, ids) -> {
                 Owned owned = new Owned(cluster, ids);
                 byMark.put(mark, owned);
-                byCluster.computeIfAbsent(cluster, any -> new ArrayList<>()).add(owned);
+                byCluster.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(owned);
               });
       found.hosts().stream().filter(host -> !host.made()).forEach(host -> awaited.add(host.mark()));
-      creations.computeIfAbsent(cluster, any -> new ArrayList<>()).addAll(found.creations());
+      creations.computeIfAbsent(cluster, _ -> new ArrayList<>()).addAll(found.creations());
       for (CloudAccount account : found.accounts()) {
         hosts.putIfAbsent(cluster, new Hosts(owner, found.hosts(), new LinkedHashSet<>()));
-        users.computeIfAbsent(new Place(owner, account), any -> new TreeSet<>()).add(cluster);
+        users.computeIfAbsent(new Place(owner, account), _ -> new TreeSet<>()).add(cluster);
         observed = true;
       }
     }
@@ -279,7 +279,7 @@ final class PlaneComparison {
         add(cluster, Type.MADE, place.provider().id() + " " + resource.title());
         if (resource.host() != null
             && new ClusterName(resource.host().namespace(), cluster.name()).covers(cluster)) {
-          unknownHosts.computeIfAbsent(cluster, any -> new ArrayList<>()).add(resource.title());
+          unknownHosts.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(resource.title());
         }
       }
     }
@@ -304,7 +304,7 @@ final class PlaneComparison {
               .distinct()
               .toList();
     }
-    return meant.size() == 1 ? Optional.of(meant.get(0)) : Optional.empty();
+    return meant.size() == 1 ? Optional.of(meant.getFirst()) : Optional.empty();
   }
 
   /** None if the plane knows the resource. A name without a namespace may mean several clusters. */
@@ -323,7 +323,7 @@ final class PlaneComparison {
 
   private void add(ClusterName cluster, Type type, String text) {
     differences
-        .computeIfAbsent(cluster, any -> new LinkedHashSet<>())
+        .computeIfAbsent(cluster, _ -> new LinkedHashSet<>())
         .add(new Difference(type, text));
   }
 }

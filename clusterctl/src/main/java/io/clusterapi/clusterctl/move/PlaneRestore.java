@@ -104,7 +104,7 @@ public final class PlaneRestore {
     }
     copy(target, move);
     out.accept("Comparing the objects with the cloud resources");
-    Map<ClusterName, Set<Difference>> found = PlaneComparison.run(target, cluster -> true, out);
+    Map<ClusterName, Set<Difference>> found = PlaneComparison.run(target, _ -> true, out);
     found.forEach(
         (cluster, differences) -> {
           out.accept("Differs: " + cluster);
@@ -179,7 +179,7 @@ public final class PlaneRestore {
   private void compare(Plane target, Move move) {
     out.accept("Comparing the objects with the cloud resources");
     List<HeldCluster> held = new ArrayList<>();
-    PlaneComparison.run(target, cluster -> true, out)
+    PlaneComparison.run(target, _ -> true, out)
         .forEach(
             (cluster, differences) ->
                 held.add(new HeldCluster(cluster, HeldClusters.describe(differences))));

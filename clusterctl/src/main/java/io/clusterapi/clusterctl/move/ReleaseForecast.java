@@ -95,7 +95,7 @@ final class ReleaseForecast {
                   Owner.CLUSTER, "apply the topology of " + cluster, one -> one.settle(id, cluster))
               .differences()) {
         (found.needsForce() ? topologyFailures : differences)
-            .computeIfAbsent(cluster, any -> new LinkedHashSet<>())
+            .computeIfAbsent(cluster, _ -> new LinkedHashSet<>())
             .add(found);
       }
     }
@@ -152,7 +152,7 @@ final class ReleaseForecast {
   }
 
   private void add(ClusterName cluster, Difference difference) {
-    differences.computeIfAbsent(cluster, any -> new LinkedHashSet<>()).add(difference);
+    differences.computeIfAbsent(cluster, _ -> new LinkedHashSet<>()).add(difference);
   }
 
   boolean isStored(ClusterName held) {

@@ -81,7 +81,7 @@ final class Selection {
       byKey.put(key(object), object);
       byUid.put(uid(object), object);
       byKind
-          .computeIfAbsent(kind(object) + " " + namespace(object), any -> new ArrayList<>())
+          .computeIfAbsent(kind(object) + " " + namespace(object), _ -> new ArrayList<>())
           .add(key(object));
     }
     Map<Boolean, List<ObjectNode>> theirs =
@@ -122,7 +122,7 @@ final class Selection {
             .toList();
     Refusal.ifAny(
         names.stream()
-            .map(name -> namespaces.get(0) + "/" + name)
+            .map(name -> namespaces.getFirst() + "/" + name)
             .filter(path -> !found.contains(path))
             .map(
                 path ->

@@ -157,16 +157,16 @@ final class UpstreamApi extends Upstream {
   Selection pause(List<String> chosen, Move move, Plane plane) {
     forEach(chosen, cluster -> setPause(cluster, true, Mark.on(cluster, move, plane).text()));
     List<Selection> read = new ArrayList<>(List.of(Selection.read(this, chosen)));
-    Optional<String> busy = findBusy(read.get(0));
+    Optional<String> busy = findBusy(read.getFirst());
     busy.ifPresent(
         first ->
             patience.until(
                 first,
                 () -> {
                   read.set(0, Selection.read(this, chosen));
-                  return findBusy(read.get(0)).isEmpty();
+                  return findBusy(read.getFirst()).isEmpty();
                 }));
-    return read.get(0);
+    return read.getFirst();
   }
 
   /** Describes the work that upstream must still finish after a pause. */

@@ -76,7 +76,7 @@ final class UpstreamFolder extends Upstream {
             "Export each namespace to a separate directory.");
       }
       return files;
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure(folder + " cannot be read.", "Check its permissions.");
     }
   }
@@ -90,7 +90,7 @@ final class UpstreamFolder extends Upstream {
           .toList();
     } catch (CharConversionException e) {
       throw new Failure("Cannot read %s: %s.".formatted(file, e.getMessage()), "");
-    } catch (IOException | ManifestInvalid e) {
+    } catch (IOException | ManifestInvalid _) {
       throw new Failure(
           file + " cannot be read as a Kubernetes object.",
           "Specify a directory written by upstream's clusterctl move --to-directory. For one"

@@ -256,7 +256,7 @@ public final class UpstreamMover {
           "%s has no Cluster in %s."
               .formatted(
                   place,
-                  namespaces.isEmpty() ? "any namespace" : "the namespace " + namespaces.get(0)),
+                  namespaces.isEmpty() ? "any namespace" : "the namespace " + namespaces.getFirst()),
           "List the clusters with kubectl get clusters -A, and specify the namespace with -n.");
     }
     return chosen;

@@ -166,7 +166,7 @@ final class YoungerHosts {
   }
 
   private PlaneComparison compare(List<ClusterName> clusters) {
-    return PlaneComparison.of(plane, Set.copyOf(clusters)::contains, line -> {});
+    return PlaneComparison.of(plane, Set.copyOf(clusters)::contains, _ -> {});
   }
 
   private void report(HostAdoption adoption) {

@@ -43,7 +43,7 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
    */
   public ClusterObjects until(
       Function<ClusterObjects, Optional<String>> pending, Consumer<String> progress) {
-    return until(pending, progress, wait -> true);
+    return until(pending, progress, _ -> true);
   }
 
   /**
@@ -91,7 +91,7 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
         }
         watch.await(LOOK_AGAIN);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("Interrupted.", "");
     }
@@ -118,7 +118,7 @@ public record ClusterFollower(ApiClient api, String namespace, String name, Dura
           change.accept(objects);
           return Optional.empty();
         },
-        state -> {});
+        _ -> {});
   }
 
   /** Merges fields into an object's spec, unless the object has changed since it was read. */

@@ -26,7 +26,7 @@ public final class Interruptions {
       finished.complete(null);
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
-      } catch (IllegalStateException exiting) {
+      } catch (IllegalStateException _) {
         // The hook is running.
       }
     }

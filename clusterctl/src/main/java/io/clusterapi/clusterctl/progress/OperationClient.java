@@ -102,7 +102,7 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
         "EtcdRestore",
         restore,
         patience,
-        step -> {},
+        _ -> {},
         object ->
             !object.has("status")
                 || (object.at("/status/phase").asText().equals("Checking")
@@ -121,7 +121,7 @@ public record OperationClient(ApiClient api, String namespace, String cluster) {
     AtomicReference<Optional<ObjectNode>> seen = new AtomicReference<>();
     new ClusterFollower(api, namespace, cluster, patience)
         .until(
-            objects -> {
+            _ -> {
               seen.set(api.get(OperationObjects.API_VERSION, kind, namespace, name));
               return seen.get().filter(pending).map(OperationClient::describeStep);
             },

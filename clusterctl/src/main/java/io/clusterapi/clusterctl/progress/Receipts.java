@@ -65,7 +65,7 @@ public final class Receipts {
   private static Instant shownAt(JsonNode order) {
     try {
       return Instant.parse(read(order));
-    } catch (DateTimeParseException notShown) {
+    } catch (DateTimeParseException _) {
       return finishedAt(order);
     }
   }

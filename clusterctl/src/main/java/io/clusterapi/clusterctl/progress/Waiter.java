@@ -44,7 +44,7 @@ public final class Waiter {
       try {
         changes.tryAcquire(
             Math.min(interval.toNanos(), deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         throw new Failure("Interrupted.", "");
       }
@@ -53,6 +53,6 @@ public final class Waiter {
 
   /** Repeats an idempotent request during an outage. */
   public <T> T retry(Supplier<T> request) {
-    return until(request, result -> true);
+    return until(request, _ -> true);
   }
 }

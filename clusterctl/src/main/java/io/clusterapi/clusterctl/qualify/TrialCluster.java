@@ -26,7 +26,7 @@ record TrialCluster(TrialManifest manifest, ClusterFollower follower, Consumer<S
 
   private void resize(int change, int workers) {
     progress.accept("Scaling the workers to " + workers);
-    MachineGroup before = firstWorkers(follower.until(any -> Optional.empty(), progress));
+    MachineGroup before = firstWorkers(follower.until(_ -> Optional.empty(), progress));
     follower.change(cluster -> setReplicas(cluster, before.replicas() + change));
     awaitWorkers(workers);
   }
@@ -50,10 +50,10 @@ record TrialCluster(TrialManifest manifest, ClusterFollower follower, Consumer<S
 
   void repair() {
     String victim =
-        MachineGroup.nameOf(firstWorkers(awaitWorkers(manifest.workers())).machines().get(0));
+        MachineGroup.nameOf(firstWorkers(awaitWorkers(manifest.workers())).machines().getFirst());
     progress.accept("Marking Machine " + victim + " as unhealthy");
     follower.change(
-        cluster -> {
+        _ -> {
           manifest.create(follower.api(), manifest.healthCheck());
           follower
               .api()

@@ -95,7 +95,7 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
   private static String decode(String base64) {
     try {
       return new String(Base64.getMimeDecoder().decode(base64), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException invalid) {
+    } catch (IllegalArgumentException _) {
       return base64;
     }
   }

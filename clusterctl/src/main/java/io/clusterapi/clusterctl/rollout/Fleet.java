@@ -122,7 +122,7 @@ public final class Fleet {
   }
 
   private Map<String, ObjectNode> byKey(Kind kind) {
-    return objects.computeIfAbsent(kind.kind(), any -> new TreeMap<>());
+    return objects.computeIfAbsent(kind.kind(), _ -> new TreeMap<>());
   }
 
   String scope() {

@@ -87,7 +87,7 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
               ready ->
                   addons
                       .held
-                      .computeIfAbsent(clusterOf(release), any -> new ArrayList<>())
+                      .computeIfAbsent(clusterOf(release), _ -> new ArrayList<>())
                       .add(ready.getMessage().split("\\. ", 2)[0] + "."));
     }
     return addons;
@@ -145,7 +145,7 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
           (cluster, sentences) ->
               sentences.forEach(
                   sentence ->
-                      clusters.computeIfAbsent(sentence, any -> new ArrayList<>()).add(cluster)));
+                      clusters.computeIfAbsent(sentence, _ -> new ArrayList<>()).add(cluster)));
     }
     return clusters;
   }

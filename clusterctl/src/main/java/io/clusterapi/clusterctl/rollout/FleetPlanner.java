@@ -95,8 +95,8 @@ final class FleetPlanner {
       stages.forEach(
           (key, stage) ->
               members
-                  .computeIfAbsent(key, any -> new HashMap<>())
-                  .computeIfAbsent(stage, any -> new ArrayList<>())
+                  .computeIfAbsent(key, _ -> new HashMap<>())
+                  .computeIfAbsent(stage, _ -> new ArrayList<>())
                   .add(member));
       return;
     }
@@ -106,7 +106,7 @@ final class FleetPlanner {
     if (member.changes()) {
       inNoStage.add(
           missing
-              .filter(any -> !member.hasBegun())
+              .filter(_ -> !member.hasBegun())
               .map(wait -> member.stepWithoutTime("", "", wait))
               .orElseGet(() -> member.step("", "", null, now, List.of())));
     }
@@ -117,7 +117,7 @@ final class FleetPlanner {
     Standing own = Standing.of(cluster);
     boolean newAddons = addons.proposed().containsKey(Fleet.key(cluster));
     Optional<Integer> proposed =
-        replaced.or(() -> Optional.of(own.machines()).filter(any -> newAddons));
+        replaced.or(() -> Optional.of(own.machines()).filter(_ -> newAddons));
     Standing standing =
         policies.containsKey(own.policy()) ? own.under(policies.get(own.policy())) : own;
     List<String> obstacles = new ArrayList<>();
@@ -133,14 +133,14 @@ final class FleetPlanner {
     ClusterRollout front =
         ClusterRollout.of(metadata.getAnnotations()).orElse(ClusterRollout.IDLE).inFront();
     Optional<StageMember> reported =
-        StageMember.of(metadata).map(any -> StageMember.of(metadata, front));
+        StageMember.of(metadata).map(_ -> StageMember.of(metadata, front));
     Instant since =
-        reported.filter(any -> proposed.isEmpty()).map(found -> found.pendingSince).orElse(now);
+        reported.filter(_ -> proposed.isEmpty()).map(found -> found.pendingSince).orElse(now);
     String version =
         cluster
             .at("/spec/topology/version")
             .asText(
-                reported.filter(any -> proposed.isEmpty()).map(found -> found.version).orElse(""));
+                reported.filter(_ -> proposed.isEmpty()).map(found -> found.version).orElse(""));
     return new Member(
         standing,
         proposed.orElse(own.machines()),

@@ -125,7 +125,7 @@ public final class FleetProposal {
           .plan()
           .apply()
           .equals(planned.plan().apply());
-    } catch (ProposalRefused curedByTheFiles) {
+    } catch (ProposalRefused _) {
       return false;
     }
   }
@@ -163,7 +163,7 @@ public final class FleetProposal {
                         .ifPresent(
                             cluster ->
                                 changes
-                                    .computeIfAbsent(cluster, any -> manifest.arrayNode())
+                                    .computeIfAbsent(cluster, _ -> manifest.arrayNode())
                                     .addObject()
                                     .put("action", "patch")
                                     .put("apiVersion", apiVersion)

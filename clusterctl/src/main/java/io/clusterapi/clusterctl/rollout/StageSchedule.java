@@ -152,7 +152,7 @@ final class StageSchedule {
               member
                   .version()
                   .filter(newest::isLowerThan)
-                  .filter(any -> member.upgrades())
+                  .filter(_ -> member.upgrades())
                   .ifPresent(own -> waits.add("v" + own + " in " + stage)));
     }
     if (!longestSoak.isZero() && turn(member).isAfter(now)) {

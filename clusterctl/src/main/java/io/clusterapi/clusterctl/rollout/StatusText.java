@@ -142,7 +142,7 @@ public final class StatusText {
 
   /** Moves a last cell that is too long for the terminal below its row. */
   private List<String> fit(List<String> rows, String lastTitle) {
-    int start = rows.get(0).indexOf(lastTitle);
+    int start = rows.getFirst().indexOf(lastTitle);
     List<String> fitted = new ArrayList<>();
     for (String row : rows) {
       if (columns == 0 || row.length() + 2 <= columns || row.length() <= start) {

@@ -86,7 +86,7 @@ public record Steering(ApiClient api, String namespace) {
           "%s has the pending change %s, not %s.".formatted(subject, stage.changeToApprove, seen),
           "Review the pending change with clusterctl rollout plan, then approve it.");
     }
-    annotate(name, RolloutControls.APPROVE + stageName, any -> stage.changeToApprove);
+    annotate(name, RolloutControls.APPROVE + stageName, _ -> stage.changeToApprove);
     return "%s is approved: change %s.".formatted(subject, stage.changeToApprove);
   }
 

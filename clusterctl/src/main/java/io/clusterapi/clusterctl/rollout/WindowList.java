@@ -38,7 +38,7 @@ public record WindowList(List<Entry> windows) {
           one.selector,
           one.state,
           one.until == null ? "-" : Words.time(one.until),
-          one.times.isEmpty() ? "" : one.times.get(0));
+          one.times.isEmpty() ? "" : one.times.getFirst());
       one.times.stream().skip(1).forEach(time -> table.add("", "", "", "", time));
     }
     return table.lines();

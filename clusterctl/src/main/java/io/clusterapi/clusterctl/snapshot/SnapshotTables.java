@@ -95,7 +95,7 @@ public final class SnapshotTables {
 
   private static List<String> table(List<ObjectNode> objects, Column... own) {
     List<Column> columns = new ArrayList<>(List.of(own));
-    columns.add(0, Column.at("NAME", "/metadata/name"));
+    columns.addFirst(Column.at("NAME", "/metadata/name"));
     columns.add(new Column("STATE", SnapshotTables::state));
     TextTable table = new TextTable(columns.stream().map(Column::title).toArray(String[]::new));
     objects.forEach(

@@ -159,7 +159,7 @@ public final class SupportBundle {
 
     ObjectReader reader = new ObjectReader(api, gaps, plane);
     ClusterFiles files = new ClusterFiles(api, reader, gaps, archive, now);
-    Predicate<String> concerns = uid -> true;
+    Predicate<String> concerns = _ -> true;
     if (scope.cluster().isEmpty()) {
       gatherFleet(archive, reader, plane, files);
     } else {

@@ -19,7 +19,7 @@ public final class MissingVariables extends TemplateError {
             + " no value and no default: set "
             + (names.size() == 1 ? "it" : "them")
             + " in the environment, for example export "
-            + names.get(0)
+            + names.getFirst()
             + "=..., or in an --env file");
     this.names = List.copyOf(names);
   }

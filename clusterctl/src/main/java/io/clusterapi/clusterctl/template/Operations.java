@@ -16,18 +16,18 @@ final class Operations {
     return switch (use.operator()) {
       case Parser.LENGTH ->
           Integer.toString(set.getBytes(java.nio.charset.StandardCharsets.UTF_8).length);
-      case ":=", ":-" -> set.isEmpty() ? arguments.get(0) : set;
-      case "=", "-" -> value == null ? arguments.get(0) : set;
-      case ":?" -> required(use, set, arguments.get(0));
-      case ":+" -> set.isEmpty() ? "" : arguments.get(0);
+      case ":=", ":-" -> set.isEmpty() ? arguments.getFirst() : set;
+      case "=", "-" -> value == null ? arguments.getFirst() : set;
+      case ":?" -> required(use, set, arguments.getFirst());
+      case ":+" -> set.isEmpty() ? "" : arguments.getFirst();
       case "^" -> first(set, true);
       case "^^" -> set.toUpperCase(Locale.ROOT);
       case "," -> first(set, false);
       case ",," -> set.toLowerCase(Locale.ROOT);
-      case "#" -> set.substring(Globs.prefix(arguments.get(0), set, false));
-      case "##" -> set.substring(Globs.prefix(arguments.get(0), set, true));
-      case "%" -> set.substring(0, set.length() - Globs.suffix(arguments.get(0), set, false));
-      case "%%" -> set.substring(0, set.length() - Globs.suffix(arguments.get(0), set, true));
+      case "#" -> set.substring(Globs.prefix(arguments.getFirst(), set, false));
+      case "##" -> set.substring(Globs.prefix(arguments.getFirst(), set, true));
+      case "%" -> set.substring(0, set.length() - Globs.suffix(arguments.getFirst(), set, false));
+      case "%%" -> set.substring(0, set.length() - Globs.suffix(arguments.getFirst(), set, true));
       case ":" -> substring(set, arguments);
       case "/", "//", "/#", "/%" -> replace(use.operator(), set, arguments);
       default -> set;
@@ -66,7 +66,7 @@ final class Operations {
         end = count < 0 ? length + count : Math.min(length, start + Math.min(count, length));
       }
       return end <= start ? "" : value.substring((int) start, (int) end);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return value;
     }
   }

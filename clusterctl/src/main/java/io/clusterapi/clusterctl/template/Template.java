@@ -124,7 +124,7 @@ public final class Template {
   }
 
   private static Optional<String> defaultOf(Node.Use use) {
-    return isDefault(use) ? Optional.of(written(use.arguments().get(0))) : Optional.empty();
+    return isDefault(use) ? Optional.of(written(use.arguments().getFirst())) : Optional.empty();
   }
 
   private static boolean isDefault(Node.Use use) {

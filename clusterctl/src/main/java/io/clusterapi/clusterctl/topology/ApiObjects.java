@@ -32,7 +32,7 @@ public final class ApiObjects implements StoredObjects {
   public Optional<ObjectNode> find(Kind kind, String namespace, String name) {
     return read.computeIfAbsent(
         kind + "/" + namespace + "/" + name,
-        key -> api.get(kind.apiVersion(), kind.kind(), namespace, name));
+        _ -> api.get(kind.apiVersion(), kind.kind(), namespace, name));
   }
 
   @Override

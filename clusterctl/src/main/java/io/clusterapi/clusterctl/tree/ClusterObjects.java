@@ -103,7 +103,7 @@ public record ClusterObjects(
           reads.start(
               () ->
                   api.typeInGroup("cluster.x-k8s.io", "MachinePool")
-                      .map(type -> api.list(CORE, "MachinePool", namespace, selector).items())
+                      .map(_ -> api.list(CORE, "MachinePool", namespace, selector).items())
                       .orElse(List.of()));
       var sets = reads.start(() -> api.list(CORE, "MachineSet", namespace, selector).items());
       var resourceSets = reads.start(() -> readIfAllowed(() -> resourceSets(api, namespace, name)));

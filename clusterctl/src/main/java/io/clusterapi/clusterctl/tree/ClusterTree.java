@@ -230,7 +230,7 @@ public final class ClusterTree {
       nodes.add(
           alike.size() > 1
               ? group(alike, counters(alike))
-              : node(alike.get(0), false, echoes(alike.get(0))));
+              : node(alike.getFirst(), false, echoes(alike.getFirst())));
     }
     return sorted(nodes);
   }
@@ -286,11 +286,11 @@ public final class ClusterTree {
         "",
         "",
         "",
-        machines.size() + " " + machines.get(0).path("kind").asText() + "s...",
-        deleting(machines.get(0)),
+        machines.size() + " " + machines.getFirst().path("kind").asText() + "s...",
+        deleting(machines.getFirst()),
         counters,
         ready,
-        see + failedHealthCheck(machines.get(0)).map(why -> "\n" + why).orElse(""),
+        see + failedHealthCheck(machines.getFirst()).map(why -> "\n" + why).orElse(""),
         List.of(),
         List.of());
   }
@@ -403,7 +403,7 @@ public final class ClusterTree {
       for (JsonNode reference : object.path("metadata").path("ownerReferences")) {
         if (reference.path("controller").asBoolean()) {
           byOwner
-              .computeIfAbsent(reference.path("uid").asText(), uid -> new ArrayList<>())
+              .computeIfAbsent(reference.path("uid").asText(), _ -> new ArrayList<>())
               .add(object);
         }
       }

@@ -46,7 +46,7 @@ record ConditionText(boolean color, Instant now) {
     }
     try {
       return Ages.of(Duration.between(Instant.parse(time), now));
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       return "";
     }
   }

@@ -30,7 +30,7 @@ final class Reads implements AutoCloseable {
         throw failure;
       }
       throw new IllegalStateException(e.getCause());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("Interrupted while waiting for the management API.", "");
     }

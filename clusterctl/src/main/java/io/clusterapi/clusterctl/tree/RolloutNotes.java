@@ -27,10 +27,10 @@ final class RolloutNotes {
         ClusterObjects.ofKind(related, "RolloutPolicy").stream()
             .filter(one -> own.policy().endsWith("/" + Rows.name(one)))
             .findFirst();
-    standing = RolloutStates.of(cluster, key -> policy).clusters().get(own.cluster()).standing();
+    standing = RolloutStates.of(cluster, _ -> policy).clusters().get(own.cluster()).standing();
     findings =
         ClusterObjects.ofKind(related, "UpgradeCheck").stream()
-            .filter(check -> own.state() != Standing.State.UpToDate)
+            .filter(_ -> own.state() != Standing.State.UpToDate)
             .max(Comparator.comparing(check -> check.at("/status/checkedAt").asText()))
             .stream()
             .flatMap(check -> check.at("/status/findings").valueStream())

@@ -125,7 +125,7 @@ public final class Safeguards {
     facts.path("restores").forEach(restore -> lines.add("Restore:    " + text(restore)));
     facts.path("rotations").forEach(rotation -> lines.add("Rotation:   " + text(rotation)));
     if (!lines.isEmpty()) {
-      lines.add(0, "");
+      lines.addFirst("");
     }
     return lines;
   }

@@ -121,7 +121,7 @@ final class TreeLayout {
             state.get(0),
             state.get(1),
             state.get(2),
-            message.get(0)));
+            message.getFirst()));
     for (String line : message.subList(1, message.size())) {
       rows.add(
           List.of(

@@ -51,7 +51,7 @@ record LoadBalancerProbe(Sandbox sandbox) {
         return new String(body.readNBytes(sandbox.name().length()), StandardCharsets.UTF_8)
             .equals(sandbox.name());
       }
-    } catch (IOException | URISyntaxException e) {
+    } catch (IOException | URISyntaxException _) {
       return false;
     }
   }

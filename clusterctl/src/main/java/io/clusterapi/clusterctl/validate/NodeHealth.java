@@ -64,7 +64,7 @@ record NodeHealth(List<JsonNode> nodes) {
     if (!problems.isEmpty()) {
       return Aspect.NODES.failed(
           Aspect.examples(problems.stream().map(TestResult::found).toList()),
-          problems.get(0).likelyCause());
+          problems.getFirst().likelyCause());
     }
     return nodes.isEmpty()
         ? Aspect.NODES.failed(
@@ -118,7 +118,7 @@ record NodeHealth(List<JsonNode> nodes) {
       return Aspect.SYSTEM_PODS.failed(
           Aspect.examples(unready.stream().map(PodStatus::describe).toList()),
           unready
-              .get(0)
+              .getFirst()
               .likelyCause()
               .orElse(
                   "The Pod crashes or fails its readiness probe. Check it with kubectl describe pod and kubectl logs."));

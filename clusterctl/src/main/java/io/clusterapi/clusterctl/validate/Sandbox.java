@@ -57,7 +57,7 @@ final class Sandbox {
         create(manifests.expiringOwner(timeout.multipliedBy(TIMEOUTS_TO_LIVE)))
             .at("/metadata/uid")
             .asText();
-    watch = api.watch("v1", "Pod", name, "", waiter::wake, event -> waiter.wake());
+    watch = api.watch("v1", "Pod", name, "", waiter::wake, _ -> waiter.wake());
     removeExpired(createdAt(namespace));
   }
 

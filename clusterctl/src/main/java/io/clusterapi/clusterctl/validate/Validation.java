@@ -100,7 +100,7 @@ public final class Validation {
               "The cluster's control plane is still being created." + advice));
       return Optional.empty();
     }
-    ApiClient api = ApiClient.of(Kubeconfig.ofSecret(secret.get()), warning -> {});
+    ApiClient api = ApiClient.of(Kubeconfig.ofSecret(secret.get()), _ -> {});
     try {
       add(
           Aspect.API_SERVER.passed(
@@ -192,7 +192,7 @@ public final class Validation {
         scan(
             api,
             "nodes",
-            node -> true,
+            _ -> true,
             node -> {
               node.withObject("/metadata").retain("name", "labels");
               node.withObject("/status").retain("conditions", "nodeInfo");

@@ -61,7 +61,7 @@ record VolumeProbe(ApiClient api, Sandbox sandbox) {
   private PodStatus runPod(String name, String script, boolean tolerant) {
     return sandbox
         .run(List.of(sandbox.manifests().volumeUser(name, script, tolerant)), PodStatus::succeeded)
-        .get(0);
+        .getFirst();
   }
 
   private TestResult explain(PodStatus pod, JsonNode claim, String driver) {
@@ -83,7 +83,7 @@ record VolumeProbe(ApiClient api, Sandbox sandbox) {
     return Aspect.VOLUME.failed(
         pod.describe() + sandbox.lastWarning(pod.name()),
         pod.likelyCause()
-            .filter(cause -> pod.lacksImage() || pod.node().isEmpty())
+            .filter(_ -> pod.lacksImage() || pod.node().isEmpty())
             .orElse(
                 pod.isFinal()
                     ? "Either the volume did not keep the test data, or only root can write to the volume."

@@ -50,7 +50,7 @@ public record ApiWaitSource(ApiClient api, List<ObjectNode> known, Set<String> c
   private static <T> T read(Supplier<T> reading) {
     try {
       return reading.get();
-    } catch (ApiFailure refused) {
+    } catch (ApiFailure _) {
       throw new Unreadable();
     }
   }

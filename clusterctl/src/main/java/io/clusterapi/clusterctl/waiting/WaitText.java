@@ -88,7 +88,7 @@ public final class WaitText {
   private static String since(Wait wait) {
     try {
       return ", since " + Instant.parse(wait.since()).truncatedTo(ChronoUnit.SECONDS);
-    } catch (DateTimeException unknown) {
+    } catch (DateTimeException _) {
       return "";
     }
   }

@@ -74,7 +74,7 @@ class RepeatedOrdersTest extends CommandTest {
   void afterATimeoutOnlyALateRotationIsANewOrder(String command, int hours, int expected) {
     ending = null;
     call(1, command + " --timeout 0");
-    finish(orders().get(0), "Completed");
+    finish(orders().getFirst(), "Completed");
     now = now.plus(Duration.ofHours(hours));
     ending = "Completed";
 
@@ -316,7 +316,7 @@ class RepeatedOrdersTest extends CommandTest {
 
   /** Leaves the first order as a killed command does. */
   private void loseTheResult() {
-    set(orders().get(0), "/metadata/annotations", Receipts.ANNOTATION + ": " + Receipts.PENDING);
+    set(orders().getFirst(), "/metadata/annotations", Receipts.ANNOTATION + ": " + Receipts.PENDING);
   }
 
   private void breakControlPlane(String message) {

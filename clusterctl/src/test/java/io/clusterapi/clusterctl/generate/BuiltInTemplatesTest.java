@@ -71,7 +71,7 @@ class BuiltInTemplatesTest {
             new ClusterRequest("demo", "team", Optional.empty(), Optional.empty(), Optional.of(2)),
             name ->
                 Optional.of("given")
-                    .filter(any -> name.matches("AZURE_(LOCATION|.*_ID|.*_SECRET)")));
+                    .filter(_ -> name.matches("AZURE_(LOCATION|.*_ID|.*_SECRET)")));
 
     objects.forEach(BuiltInTemplatesTest::isAdmittedAsItIs);
     assertThat(BuiltInTemplates.readGaps("azure", flavor).toString())
@@ -85,7 +85,7 @@ class BuiltInTemplatesTest {
         ClusterManifest.objects(
             BuiltInTemplates.read("azure", "private"),
             new ClusterRequest("demo", "team", Optional.empty(), Optional.of(3), Optional.of(2)),
-            name -> Optional.of("given").filter(any -> name.matches("AZURE_(LOCATION|.*_ID)")));
+            name -> Optional.of("given").filter(_ -> name.matches("AZURE_(LOCATION|.*_ID)")));
 
     objects.forEach(BuiltInTemplatesTest::isAdmittedAsItIs);
     String entry = "echo \"127.0.0.1 apiserver.demo.capz.io\" >> /etc/hosts";

@@ -45,6 +45,6 @@ class ClusterManifestTest {
     return ClusterManifest.objects(
         template,
         new ClusterRequest(cluster, "team", Optional.empty(), Optional.empty(), Optional.empty()),
-        name -> Optional.empty());
+        _ -> Optional.empty());
   }
 }

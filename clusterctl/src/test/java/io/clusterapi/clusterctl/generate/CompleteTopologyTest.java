@@ -131,13 +131,13 @@ class CompleteTopologyTest {
   @Test
   void aClusterWhoseAddOnsCouldNotWorkIsStopped() {
     List<ObjectNode> file = generate("vsphere", CompleteFlavor.TOPOLOGY, Map.of());
-    file.get(0).withObject("/spec").remove("clusterNetwork");
+    file.getFirst().withObject("/spec").remove("clusterNetwork");
     assertThatThrownBy(() -> plan(file)).hasMessageContaining("set spec.clusterNetwork.pods");
 
     file.set(
         0,
         generate("vsphere", CompleteFlavor.TOPOLOGY, Map.of("VSPHERE_SERVER", "other.example.org"))
-            .get(0));
+            .getFirst());
     assertThatThrownBy(() -> plan(file)).hasMessageContaining("variables[server]");
   }
 
@@ -154,7 +154,7 @@ class CompleteTopologyTest {
 
   private static PlannedCluster plan(List<ObjectNode> file) {
     Proposal proposal = new Proposal(new NothingStored(), file, "team");
-    return proposal.plan(proposal.affected().get(0));
+    return proposal.plan(proposal.affected().getFirst());
   }
 
   private static List<String> findValues(List<ObjectNode> objects, String field) {

@@ -171,7 +171,7 @@ class CustomImagesTest {
   }
 
   private ObjectNode topology() {
-    return file.get(0).withObject("/spec/topology");
+    return file.getFirst().withObject("/spec/topology");
   }
 
   private ObjectNode workers() {
@@ -232,7 +232,7 @@ class CustomImagesTest {
   private PlannedCluster plan() {
     Proposal proposal =
         new Proposal(new Stored(stored), file.stream().map(ObjectNode::deepCopy).toList(), "team");
-    return proposal.plan(proposal.affected().get(0));
+    return proposal.plan(proposal.affected().getFirst());
   }
 
   private static boolean isKind(JsonNode object, String kind) {

@@ -16,7 +16,7 @@ class ManagementApiTest {
       if (owner != Owner.GATEWAY && !kinds.isEmpty()) {
         List<String> versions = kinds.stream().map(Kind::apiVersion).toList();
 
-        assertThat(ManagementApi.chooseKind(owner, versions)).contains(kinds.get(0));
+        assertThat(ManagementApi.chooseKind(owner, versions)).contains(kinds.getFirst());
       }
     }
   }

@@ -32,7 +32,7 @@ final class FakeBackups implements BackupParticipant {
   final Set<DeletedObject> collected = new HashSet<>();
   CloudSearch cloud = new CloudSearch(List.of(), "");
   UnaryOperator<HostAdoption> examination = adoption -> adoption.refuseAll("no Node");
-  Consumer<HostAdoption> onAdoption = adoption -> {};
+  Consumer<HostAdoption> onAdoption = _ -> {};
   Supplier<List<Difference>> topology = List::of;
   boolean hasRecords;
   boolean momentOpen;

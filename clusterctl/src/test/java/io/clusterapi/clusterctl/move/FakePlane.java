@@ -61,7 +61,7 @@ final class FakePlane {
         "https://" + name,
         services,
         Map.of(Owner.provider("aws"), "capa-system"),
-        namespace -> {},
+        _ -> {},
         entries -> host == null ? Map.of() : HostObjects.namedLike(host, entries),
         () -> switchedOff,
         new Patience(Duration.ZERO));

@@ -323,7 +323,7 @@ class MoverTest {
     try {
       command.run();
       return false;
-    } catch (Killed killed) {
+    } catch (Killed _) {
       return true;
     } finally {
       changesLeft = -1;

@@ -70,12 +70,12 @@ class NewestUpstreamTest {
     mover(out).handOver(TEAM, List.of());
 
     MovingObjects back = new MovingObjects(out.read(TEAM));
-    assertThat(back.ofKind("KubeadmControlPlane").get(0).at("/spec/kubeadmConfigSpec/files"))
+    assertThat(back.ofKind("KubeadmControlPlane").getFirst().at("/spec/kubeadmConfigSpec/files"))
         .isEqualTo(yaml(FILES));
-    assertThat(back.ofKind("KubeadmConfig").get(0).at("/spec/files")).isEqualTo(yaml(FILES));
-    assertThat(back.ofKind("MachineHealthCheck").get(0).at("/spec/checks/unhealthyExpressions"))
+    assertThat(back.ofKind("KubeadmConfig").getFirst().at("/spec/files")).isEqualTo(yaml(FILES));
+    assertThat(back.ofKind("MachineHealthCheck").getFirst().at("/spec/checks/unhealthyExpressions"))
         .isEqualTo(yaml(CHECKS).path("unhealthyExpressions"));
-    assertThat(back.ofKind("Cluster").get(0).at("/metadata/labels"))
+    assertThat(back.ofKind("Cluster").getFirst().at("/metadata/labels"))
         .isEqualTo(yaml("{cluster.x-k8s.io/cluster-name: web}"));
   }
 
@@ -113,6 +113,6 @@ class NewestUpstreamTest {
   }
 
   private UpstreamMover mover(Upstream other) {
-    return new UpstreamMover(line -> {}, false, other, plane.plane());
+    return new UpstreamMover(_ -> {}, false, other, plane.plane());
   }
 }

@@ -56,7 +56,7 @@ class OperationsMoveTest {
   @BeforeEach
   void fillSource() throws IOException {
     Upstream in = new UpstreamCase("aws").writeTo(folder.resolve("in"));
-    new UpstreamMover(line -> {}, false, in, source.plane()).takeOver(TEAM, List.of());
+    new UpstreamMover(_ -> {}, false, in, source.plane()).takeOver(TEAM, List.of());
     find(source, "Cluster team/web").withObject("/metadata/labels").put("tier", "prod");
     put(source, "Secret", "", "s3", "'data':{}");
     put(source, "Secret", "", "keys", "'data':{'keys':'b25l'}");
@@ -101,7 +101,7 @@ class OperationsMoveTest {
     put(source, "AccessGrant", "web", "asked", "'spec':{}");
     put(source, "AccessGrant", "web", "signed", "'status':{'certificate':'pem'}");
     String passphrase = "correct horse battery";
-    new Mover(line -> {}, false).toDirectory(source.plane(), folder, passphrase, TEAM, false);
+    new Mover(_ -> {}, false).toDirectory(source.plane(), folder, passphrase, TEAM, false);
 
     new Mover(printed::add, true).fromDirectory(folder, passphrase, target.plane());
     assertThat(String.join("\n", printed))
@@ -197,7 +197,7 @@ class OperationsMoveTest {
         .extracting(MovingObjects::key)
         .doesNotContainAnyElementsOf(OWN)
         .doesNotContainAnyElementsOf(SHARED);
-    assertThat(files.ofKind("AWSClusterStaticIdentity").get(0).at("/metadata/finalizers"))
+    assertThat(files.ofKind("AWSClusterStaticIdentity").getFirst().at("/metadata/finalizers"))
         .hasToString("[\"example.com/mine\"]");
     assertThat(source.keys()).containsAll(SHARED).doesNotContainAnyElementsOf(OWN);
     assertThat(warnings())

@@ -73,7 +73,7 @@ class PlaneRestoreTest {
             .put("Secret", "team/web/web-ca", "{'data':'the key of the authority'}");
     source.services.get(Owner.MACHINE).backups().deleted.add(DELETED);
     PlaneBackup.write(source.plane(), file(), PASSPHRASE, Instant.EPOCH);
-    backup = new PlaneRestore(file(), PASSPHRASE, line -> {});
+    backup = new PlaneRestore(file(), PASSPHRASE, _ -> {});
   }
 
   @BeforeEach
@@ -111,7 +111,7 @@ class PlaneRestoreTest {
         restore();
         assertThat(step).isGreaterThan(20);
         return;
-      } catch (Killed expected) {
+      } catch (Killed _) {
         assertThat(target.services.values())
             .allMatch(
                 service ->
@@ -140,7 +140,7 @@ class PlaneRestoreTest {
         restore();
         assertThat(step).isGreaterThan(15);
         return;
-      } catch (Killed expected) {
+      } catch (Killed _) {
         assertThat(target.services.values())
             .allMatch(service -> stored.size() == 3 || !service.backups().held().isEmpty());
         if (!stored.isEmpty()) {
@@ -163,7 +163,7 @@ class PlaneRestoreTest {
     providerKnows("team/web", "mark", "/both");
     providerKnows("other/web", "their mark", "/both", "/theirs");
 
-    PlaneComparison comparison = PlaneComparison.of(target.plane(), any -> true, printed::add);
+    PlaneComparison comparison = PlaneComparison.of(target.plane(), _ -> true, printed::add);
 
     assertThat(comparison.findHosts(WEB).orElseThrow().younger()).isEmpty();
     assertThat(comparison.findHosts(ClusterName.parse("other/web")).orElseThrow().younger())
@@ -314,7 +314,7 @@ class PlaneRestoreTest {
 
   @Test
   void aCloudThatNoStoredClusterUsesIsNamedAsUnsearched() {
-    PlaneComparison.run(target.plane(), any -> true, printed::add);
+    PlaneComparison.run(target.plane(), _ -> true, printed::add);
 
     assertThat(printed).singleElement().asString().contains("did not search aws");
   }
@@ -347,7 +347,7 @@ class PlaneRestoreTest {
         .put("AccessGrant", "team/asked/g", "{}")
         .put("Machine", "team/unchecked/m", "{}");
 
-    assertThat(PlaneComparison.run(target.plane(), any -> true, printed::add).keySet())
+    assertThat(PlaneComparison.run(target.plane(), _ -> true, printed::add).keySet())
         .extracting(ClusterName::name)
         .containsExactly("a", "b", "c", "d", "e");
   }
@@ -495,7 +495,7 @@ class PlaneRestoreTest {
         (owner, service) -> {
           service.backups().examination = adoption -> adoption.examine(host -> host.with(node));
           service.backups().onAdoption =
-              adoption -> {
+              _ -> {
                 stored.add(owner.id());
                 if (owner.equals(AWS)) {
                   providerKnows("team/web", "i-2", "i-2");

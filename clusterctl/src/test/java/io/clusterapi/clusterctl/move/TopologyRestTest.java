@@ -46,7 +46,7 @@ class TopologyRestTest {
               .object());
     }
     Proposal proposal = new Proposal(StoredObjects.NONE, manifests, "default");
-    PlannedCluster planned = proposal.plan(proposal.affected().get(0));
+    PlannedCluster planned = proposal.plan(proposal.affected().getFirst());
     planned.after(StoredObjects.NONE).forEach(objects::add);
     ObjectNode cluster = Mapper.toTree(planned.cluster());
     cluster.withObject("/metadata").put("uid", "the-uid-in-upstream");
@@ -57,7 +57,7 @@ class TopologyRestTest {
   void aClusterThatIsAsItsClassSaysMayMove() {
     objects
         .ofKind("KubeadmControlPlane")
-        .get(0)
+        .getFirst()
         .withObject("/spec/kubeadmConfigSpec")
         .put("format", "cloud-config");
 
@@ -69,7 +69,7 @@ class TopologyRestTest {
   /** Upstream 1.15 leaves the annotation cloned-from-name empty for such a template. */
   @Test
   void aClusterOfAClassWithInlineTemplatesMayMove() {
-    ObjectNode spec = objects.ofKind("ClusterClass").get(0).withObject("/spec");
+    ObjectNode spec = objects.ofKind("ClusterClass").getFirst().withObject("/spec");
     inline(spec, "/infrastructure").put("infrastructureCluster", true);
     inline(spec, "/controlPlane").put("controlPlane", true);
     inline(spec, "/controlPlane/machineInfrastructure").put("controlPlane", true);
@@ -119,7 +119,7 @@ class TopologyRestTest {
   void aControlPlaneThatOurRenderingWouldChangeIsRefused() {
     objects
         .ofKind("KubeadmControlPlane")
-        .get(0)
+        .getFirst()
         .withObject("/spec/kubeadmConfigSpec")
         .putArray("postKubeadmCommands")
         .add("true");

@@ -93,7 +93,7 @@ final class UpstreamCase {
     for (ObjectNode object : objects) {
       String kind = MovingObjects.kind(object);
       kinds
-          .computeIfAbsent(object.path("apiVersion").asText(), any -> new TreeSet<>())
+          .computeIfAbsent(object.path("apiVersion").asText(), _ -> new TreeSet<>())
           .add(
               String.join(
                   ":",

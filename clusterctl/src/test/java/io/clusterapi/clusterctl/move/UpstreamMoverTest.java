@@ -95,7 +95,7 @@ class UpstreamMoverTest {
         .doesNotContain("LocalMode", "controlPlaneEndpoint");
     List<String> deletions =
         api.requests.stream().filter(request -> request.startsWith("DELETE")).toList();
-    assertThat(deletions.get(deletions.size() - 1)).contains(CLUSTER);
+    assertThat(deletions.getLast()).contains(CLUSTER);
   }
 
   @ParameterizedTest
@@ -126,11 +126,11 @@ class UpstreamMoverTest {
     MovingObjects files = new MovingObjects(out.read(TEAM));
     assertThat(plane.actsOn("web") || plane.standsStill()).isFalse();
     assertThat(files.all().toString()).doesNotContain("capi.clusterapi.io");
-    assertThat(files.ofKind("Cluster").get(0).at("/spec/paused").asBoolean()).isTrue();
+    assertThat(files.ofKind("Cluster").getFirst().at("/spec/paused").asBoolean()).isTrue();
     assertThat(
             files
                 .ofKind("KubeadmConfig")
-                .get(0)
+                .getFirst()
                 .at("/spec/clusterConfiguration/featureGates/ControlPlaneKubeletLocalMode")
                 .asBoolean())
         .isTrue();
@@ -149,7 +149,7 @@ class UpstreamMoverTest {
               "42000000-0000-0000-0000-000000000002 vcenter.example.internal");
     } else if (cloud.equals("aws")) {
       assertThat(
-              files.ofKind("AWSCluster").get(0).at("/spec/controlPlaneLoadBalancer/name").asText())
+              files.ofKind("AWSCluster").getFirst().at("/spec/controlPlaneLoadBalancer/name").asText())
           .endsWith("-k8s");
     }
   }

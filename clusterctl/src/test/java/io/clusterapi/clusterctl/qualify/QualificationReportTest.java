@@ -64,6 +64,6 @@ class QualificationReportTest {
 
   private QualificationReport start(Set<String> secrets) {
     return new QualificationReport(
-        Mapper.json().createObjectNode(), secrets, line -> {}, text -> saved = text);
+        Mapper.json().createObjectNode(), secrets, _ -> {}, text -> saved = text);
   }
 }

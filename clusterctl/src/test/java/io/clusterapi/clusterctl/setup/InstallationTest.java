@@ -224,7 +224,7 @@ class InstallationTest {
       InstallationKeys.Phase next = phases[(i + 1) % phases.length];
       server.unavailable = request -> request.equals("PATCH " + SECRETS + unwritten);
       assertThatThrownBy(() -> rotate(phase)).isInstanceOf(Failure.class);
-      server.unavailable = request -> false;
+      server.unavailable = _ -> false;
       said.clear();
 
       assertThatThrownBy(() -> rotate(next))

@@ -24,7 +24,7 @@ class TemplateFuzzTest {
   @Property(tries = 1000)
   void textWithoutDollarsStaysUnchanged(@ForAll String text) {
     if (!text.contains("$")) {
-      if (!Template.fill(text, name -> Optional.empty()).equals(text)) {
+      if (!Template.fill(text, _ -> Optional.empty()).equals(text)) {
         throw new AssertionError(text);
       }
     }

@@ -72,7 +72,7 @@ class ClusterTreeTest {
 
   @Test
   void aNewClusterHasOneLine() {
-    ObjectNode cluster = TestObjects.read("building.yaml").get(0);
+    ObjectNode cluster = TestObjects.read("building.yaml").getFirst();
     cluster.remove("status");
 
     assertThat(
@@ -99,7 +99,7 @@ class ClusterTreeTest {
   void twoThousandMachinesWithMessagesOfTheirOwnShareALine() {
     List<ObjectNode> objects = new ArrayList<>(List.of(building().cluster()));
     for (int i = 0; i < 2_000; i++) {
-      ObjectNode machine = objects.get(0).objectNode().put("kind", "Machine");
+      ObjectNode machine = objects.getFirst().objectNode().put("kind", "Machine");
       machine.putObject("metadata").put("name", "m" + i).put("uid", "u" + i);
       machine
           .withArray("/status/conditions")
@@ -120,7 +120,7 @@ class ClusterTreeTest {
   @Test
   void aPoolIsShownWithItsMachines() {
     ClusterObjects all = building();
-    ObjectNode pool = all.machineSets().get(0).deepCopy().put("kind", "MachinePool");
+    ObjectNode pool = all.machineSets().getFirst().deepCopy().put("kind", "MachinePool");
     ClusterObjects withPool =
         new ClusterObjects(
             all.cluster(),
@@ -134,7 +134,7 @@ class ClusterTreeTest {
             List.of());
 
     TreeNode shown =
-        ClusterTree.of(withPool, TreeOptions.DEFAULT).children().get(1).children().get(0);
+        ClusterTree.of(withPool, TreeOptions.DEFAULT).children().get(1).children().getFirst();
 
     assertThat(shown.label()).startsWith("MachinePool team/").contains(", v1.");
     assertThat(shown.children()).isNotEmpty();
@@ -144,7 +144,7 @@ class ClusterTreeTest {
   void claimsWithAnAddressShareALineAndAWaitingClaimHasItsOwn() {
     List<ObjectNode> objects = new ArrayList<>(List.of(building().cluster()));
     for (String name : List.of("a", "b", "waiting")) {
-      ObjectNode claim = objects.get(0).objectNode().put("kind", "IPAddressClaim");
+      ObjectNode claim = objects.getFirst().objectNode().put("kind", "IPAddressClaim");
       claim.putObject("metadata").put("name", name);
       if (!name.equals("waiting")) {
         claim.withObject("/status/addressRef").put("name", name);
@@ -155,7 +155,7 @@ class ClusterTreeTest {
     TreeNode addresses =
         ClusterTree.of(ClusterObjects.among(objects).orElseThrow(), TreeOptions.DEFAULT)
             .children()
-            .get(0);
+            .getFirst();
 
     assertThat(addresses.children())
         .extracting(TreeNode::label)
@@ -210,7 +210,7 @@ class ClusterTreeTest {
   private static ClusterObjects building() {
     List<ObjectNode> all = TestObjects.read("building.yaml");
     return new ClusterObjects(
-        all.get(0),
+        all.getFirst(),
         kind(all, "AWSCluster").stream().findFirst(),
         kind(all, "KubeadmControlPlane").stream().findFirst(),
         kind(all, "MachineDeployment"),

@@ -240,7 +240,7 @@ class EveryCauseTest extends CommandTest {
   void nameAndSeverityDecideWhereTheCatalogueHasNoExactCause(
       String reason, String status, String severity, Cause cause) throws IOException {
     Map<String, ObjectNode> objects =
-        build(Mapper.json().readTree(findCasesWithGaps(Cause.HostPending).get(0)));
+        build(Mapper.json().readTree(findCasesWithGaps(Cause.HostPending).getFirst()));
     objects
         .get("AWSMachine/m")
         .withObject("/status/conditions/0")
@@ -333,7 +333,7 @@ class EveryCauseTest extends CommandTest {
 
   private Map<String, ObjectNode> build(JsonNode example) {
     Map<String, ObjectNode> objects = new LinkedHashMap<>();
-    for (JsonNode layer : List.of(documents.get(0), example.path("objects"))) {
+    for (JsonNode layer : List.of(documents.getFirst(), example.path("objects"))) {
       layer.forEachEntry(
           (key, fields) -> merge(objects.computeIfAbsent(key, this::create), fields));
     }

@@ -152,7 +152,7 @@ class WaitNewsTest {
     Wait wait = Waits.find(cluster, WaitSource.of(objects), now);
 
     assertThat(wait.detail()).isEqualTo("Failed: a [2Jb");
-    assertThat(wait.next().get(0).command())
+    assertThat(wait.next().getFirst().command())
         .isEqualTo("kubectl describe host 'it'\\''s; true' -n a");
   }
 

@@ -76,7 +76,7 @@ public final class CacheFolder {
       Files.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
     } catch (AtomicMoveNotSupportedException e) {
       throw e;
-    } catch (FileAlreadyExistsException | DirectoryNotEmptyException othersWereFirst) {
+    } catch (FileAlreadyExistsException | DirectoryNotEmptyException _) {
       return;
     } catch (IOException e) {
       if (!Files.isDirectory(folder)) {

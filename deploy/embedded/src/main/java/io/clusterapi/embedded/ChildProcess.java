@@ -236,9 +236,9 @@ public final class ChildProcess implements Running {
       }
       try {
         handle.onExit().get(20, TimeUnit.MILLISECONDS);
-      } catch (TimeoutException notYet) {
+      } catch (TimeoutException _) {
         // The loop checks again.
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return false;
       } catch (ExecutionException e) {
@@ -251,7 +251,7 @@ public final class ChildProcess implements Running {
   private boolean hasEnded(Duration within) {
     try {
       return process.waitFor(within.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }

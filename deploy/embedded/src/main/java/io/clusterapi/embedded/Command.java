@@ -44,7 +44,7 @@ final class Command {
             -1, output + "The command timed out after " + LONGEST_SECONDS + " s and was stopped");
       }
       return new Outcome(process.exitValue(), output);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
       return new Outcome(-1, "interrupted");

@@ -301,7 +301,7 @@ public final class EmbeddedPostgres extends EmbeddedServer {
   private static String read(Path file) {
     try {
       return Files.readString(file);
-    } catch (NoSuchFileException absent) {
+    } catch (NoSuchFileException _) {
       return "";
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read " + file, e);

@@ -74,7 +74,7 @@ final class Guard {
       OutputStream pipe = shell.getOutputStream();
       pipe.write(line.getBytes(StandardCharsets.US_ASCII));
       pipe.flush();
-    } catch (IOException gone) {
+    } catch (IOException _) {
       // The guard has been ended. An orderly stop of the children does not need it.
       return;
     }

@@ -36,7 +36,7 @@ public final class LogFile {
       open.seek(length - bytes.length);
       open.readFully(bytes);
       return new String(bytes, StandardCharsets.UTF_8);
-    } catch (IOException absent) {
+    } catch (IOException _) {
       return "";
     }
   }

@@ -62,7 +62,7 @@ public final class Ports {
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(InetAddress.getByName(address), port), 1);
       return true;
-    } catch (IOException taken) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -111,7 +111,7 @@ public final class Ports {
         return Optional.empty();
       }
       return ProcessHandle.allProcesses().filter(handle -> holdsAny(handle, inodes)).findFirst();
-    } catch (IOException notLinux) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -137,12 +137,12 @@ public final class Ports {
           if (inodes.contains(Files.readSymbolicLink(descriptor).toString())) {
             return true;
           }
-        } catch (IOException closedMeanwhile) {
+        } catch (IOException _) {
           // It holds no port any more.
         }
       }
       return false;
-    } catch (IOException notOurs) {
+    } catch (IOException _) {
       return false;
     }
   }

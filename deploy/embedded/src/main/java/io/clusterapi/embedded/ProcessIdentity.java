@@ -43,7 +43,7 @@ public record ProcessIdentity(long pid, String started) {
             ? Optional.empty()
             : Optional.of(Files.readString(boot).strip() + ":" + afterName[19]);
       }
-    } catch (IOException ended) {
+    } catch (IOException _) {
       return Optional.empty();
     }
     return handle.info().startInstant().map(Object::toString);

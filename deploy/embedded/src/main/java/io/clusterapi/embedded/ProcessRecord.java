@@ -32,9 +32,9 @@ public record ProcessRecord(String name, ProcessIdentity identity, int port) {
                   Long.parseLong(properties.getProperty("pid")),
                   properties.getProperty("started", "")),
               Integer.parseInt(properties.getProperty("port", "0"))));
-    } catch (NoSuchFileException absent) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
-    } catch (IOException | IllegalArgumentException unreadable) {
+    } catch (IOException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }

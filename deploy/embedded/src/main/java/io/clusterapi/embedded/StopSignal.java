@@ -23,9 +23,9 @@ public enum StopSignal {
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
       kill.waitFor(5, TimeUnit.SECONDS);
-    } catch (IOException noKill) {
+    } catch (IOException _) {
       handle.destroy();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       handle.destroy();
     }

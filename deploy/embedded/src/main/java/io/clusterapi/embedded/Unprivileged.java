@@ -104,7 +104,7 @@ enum Unprivileged {
       return Files.exists(self)
           ? Files.getAttribute(self, "unix:uid").equals(0)
           : System.getProperty("user.name").equals("root");
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       return System.getProperty("user.name").equals("root");
     }
   }

@@ -101,6 +101,6 @@ public record BrokerAccess(Options options) {
         access.kafkaAddress().map(URI::getHost).equals(access.externalUrl().map(URI::getHost));
     return new GatewayAccess(options)
         .suppliedCertificate()
-        .filter(files -> sameHost && !access.isBehindProxy());
+        .filter(_ -> sameHost && !access.isBehindProxy());
   }
 }

@@ -101,7 +101,7 @@ final class Health implements BooleanSupplier {
       } finally {
         connection.disconnect();
       }
-    } catch (IOException notYet) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -165,7 +165,7 @@ public record LocalSettings(
       if (number >= least && number <= most) {
         return number;
       }
-    } catch (NumberFormatException notANumber) {
+    } catch (NumberFormatException _) {
       // Reported below, together with numbers out of range.
     }
     throw new InvalidSetting(

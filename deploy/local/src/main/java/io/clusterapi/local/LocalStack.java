@@ -67,7 +67,7 @@ public final class LocalStack implements AutoCloseable {
 
   /** The same with reports of the progress. */
   public static LocalStack start(Options options, StackListener listener) {
-    try (StackRecords.Lock lock = new StackRecords(options.state()).lock()) {
+    try (StackRecords.Lock _ = new StackRecords(options.state()).lock()) {
       LocalStack stack = new LocalStack(options, listener);
       stack.refuseWhatRuns();
       stack.startOrNone(options.components());
@@ -91,7 +91,7 @@ public final class LocalStack implements AutoCloseable {
    */
   public static void complete(Options options, StackListener listener) {
     StackRecords records = new StackRecords(options.state());
-    try (StackRecords.Lock lock = records.lock()) {
+    try (StackRecords.Lock _ = records.lock()) {
       LocalStack stack = new LocalStack(options.withEndsWithThisJvm(false), listener);
       Set<Component> missing = new TreeSet<>(options.components());
       missing.removeAll(records.running().keySet());
@@ -112,7 +112,7 @@ public final class LocalStack implements AutoCloseable {
    * After a failure none of them stays.
    */
   public static void startOnly(Set<Component> components, Options options, StackListener listener) {
-    try (StackRecords.Lock lock = new StackRecords(options.state()).lock()) {
+    try (StackRecords.Lock _ = new StackRecords(options.state()).lock()) {
       new LocalStack(options, listener).startOrNone(components);
     }
   }

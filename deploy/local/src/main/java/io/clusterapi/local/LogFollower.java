@@ -45,7 +45,7 @@ public final class LogFollower {
           follower.tell(component);
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

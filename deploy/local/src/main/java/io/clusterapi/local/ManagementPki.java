@@ -68,7 +68,7 @@ public record ManagementPki(StateFolder state) {
     ensure(
         options.ports().get(Component.GATEWAY),
         access.externalHosts(),
-        access.externalUrl().map(url -> new GatewayAccess(options)),
+        access.externalUrl().map(_ -> new GatewayAccess(options)),
         now);
     if (access.secure() || access.externalUrl().isPresent()) {
       ensureSecret(state.monitoringToken(), () -> HexFormat.of().formatHex(random(24)) + "\n");

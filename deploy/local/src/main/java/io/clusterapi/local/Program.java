@@ -52,7 +52,7 @@ record Program(Component component, Path jar, Path cache) {
       return archive().exists()
           && Files.isRegularFile(fingerprintFile())
           && Files.readString(fingerprintFile()).equals(fingerprint());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

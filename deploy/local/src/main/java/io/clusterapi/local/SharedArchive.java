@@ -44,7 +44,7 @@ record SharedArchive(Path cache) {
       return noted != null && archive().exists() && noted.equals(program.fingerprintJars())
           ? Optional.of(members.getProperty(EDITION))
           : Optional.empty();
-    } catch (IOException absent) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -68,7 +68,7 @@ record SharedArchive(Path cache) {
     SharedJar.write(jars, readNames(classList), jar());
     List<String> command = new ArrayList<>(List.of(JavaCommand.program()));
     command.addAll(JvmOptions.SERVICE);
-    command.addAll(jars.get(0).opens());
+    command.addAll(jars.getFirst().opens());
     command.addAll(
         List.of(
             "-Xmx512m",

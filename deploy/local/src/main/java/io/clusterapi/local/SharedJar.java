@@ -30,7 +30,7 @@ final class SharedJar {
    * @param wanted names of classes, such as {@code java/lang/Object}
    */
   static void write(List<ProgramJar> programs, Set<String> wanted, Path file) throws IOException {
-    Map<String, Source> common = new TreeMap<>(findClasses(programs.get(0), wanted));
+    Map<String, Source> common = new TreeMap<>(findClasses(programs.getFirst(), wanted));
     for (ProgramJar program : programs) {
       Map<String, Source> own = findClasses(program, common.keySet());
       // Quarkus' main class finds the program's folder by its own jar.

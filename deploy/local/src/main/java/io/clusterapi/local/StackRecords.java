@@ -54,7 +54,7 @@ public record StackRecords(StateFolder state) {
   public Set<Component> recorded() {
     Set<Component> recorded = new TreeSet<>();
     for (Component component : Component.values()) {
-      read(component).ifPresent(record -> recorded.add(component));
+      read(component).ifPresent(_ -> recorded.add(component));
     }
     return recorded;
   }
@@ -77,7 +77,7 @@ public record StackRecords(StateFolder state) {
     try {
       return Optional.of(
           Files.readSymbolicLink(Path.of("/proc", Long.toString(pid), "cwd")).toAbsolutePath());
-    } catch (IOException notOurs) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -189,7 +189,7 @@ public record StackRecords(StateFolder state) {
   private static FileLock tryLock(FileChannel channel) throws IOException {
     try {
       return channel.tryLock();
-    } catch (OverlappingFileLockException heldByThisJvm) {
+    } catch (OverlappingFileLockException _) {
       return null;
     }
   }

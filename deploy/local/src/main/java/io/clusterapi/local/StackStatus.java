@@ -87,7 +87,7 @@ public final class StackStatus {
           .filter(line -> line.startsWith("Pss:"))
           .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
           .findFirst();
-    } catch (IOException notLinux) {
+    } catch (IOException _) {
       return OptionalLong.empty();
     }
   }

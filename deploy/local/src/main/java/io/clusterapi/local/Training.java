@@ -129,7 +129,7 @@ public final class Training {
     try {
       shared.forget();
       try (LocalStack stack = LocalStack.start(servers)) {
-        stack.listClasses(programs.get(0).component(), classList);
+        stack.listClasses(programs.getFirst().component(), classList);
       }
       if (!shared.write(programs, classList, log)) {
         said.accept(
@@ -138,7 +138,7 @@ public final class Training {
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write into " + options.cache(), e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -30,7 +30,7 @@ class CrashingRecordTest {
         System.out.println(
             arguments[0].equals("greedy") ? new long[64 << 20].length : System.in.read());
         reading.close();
-      } catch (CrashGuard.FatalRecord e) {
+      } catch (CrashGuard.FatalRecord _) {
         System.out.println("dead letter");
       }
     }

@@ -16,7 +16,7 @@ final class DurationRecorder {
   static void run(List<String> arguments) throws IOException {
     boolean balance = arguments.contains("--balance");
     List<String> files = arguments.stream().filter(word -> !word.startsWith("-")).toList();
-    Path source = files.isEmpty() ? MEASUREMENTS : Path.of(files.get(0));
+    Path source = files.isEmpty() ? MEASUREMENTS : Path.of(files.getFirst());
     if (!Files.exists(source) && !(balance && files.isEmpty())) {
       throw new IOException(
           "There is no "

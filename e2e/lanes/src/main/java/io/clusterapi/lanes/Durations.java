@@ -183,7 +183,7 @@ record Durations(Map<String, Row> rows) {
       moved.values().forEach(row -> row.share().ifPresent(share -> loads[share] += row.seconds()));
       List<Integer> shares = new ArrayList<>(IntStream.range(0, Plan.SHARES).boxed().toList());
       shares.sort(Comparator.comparingInt(share -> loads[share]));
-      int shortest = shares.get(0);
+      int shortest = shares.getFirst();
       int longest = shares.get(Plan.SHARES - 1);
       int gap = loads[longest] - loads[shortest];
       Optional<String> best =

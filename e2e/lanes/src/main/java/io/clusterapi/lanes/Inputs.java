@@ -61,7 +61,7 @@ final class Inputs {
       if (file.contains("/src/test/java/") && file.endsWith(".java")) {
         code.put(file, COMMENT.matcher(new String(bytes, StandardCharsets.UTF_8)).replaceAll(""));
         for (String name : List.of(TestClass.nameOf(file), packageOf(file) + "*")) {
-          filesByName.computeIfAbsent(name, _name -> new ArrayList<>()).add(file);
+          filesByName.computeIfAbsent(name, _ -> new ArrayList<>()).add(file);
         }
       } else if (file.endsWith("pom.xml") || file.contains("/src/test/resources/")) {
         configuration.append(new String(bytes, StandardCharsets.UTF_8)).append('\n');

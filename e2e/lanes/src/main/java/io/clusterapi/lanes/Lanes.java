@@ -103,7 +103,7 @@ public final class Lanes {
     Plan.CiRun ci = plan.ci(turn, changes);
     System.out.printf(
         "Turn %d runs share %d of 0 to %d.%n", turn, turn % Plan.SHARES, Plan.SHARES - 1);
-    List<Outcome> outcomes = run(ci.parts(), _test -> true);
+    List<Outcome> outcomes = run(ci.parts(), _ -> true);
 
     List<TestClass> leftOut =
         new ArrayList<>(plan.classes().stream().filter(Plan::rotates).toList());
@@ -116,7 +116,7 @@ public final class Lanes {
     printClasses("Changed classes that do not fit, and wait for a later turn", ci.postponed());
     printClasses(
         "Changed classes with the tag long, which only .ci/all runs",
-        select(test -> test.has("long") && test.isIn(changes.get(0))));
+        select(test -> test.has("long") && test.isIn(changes.getFirst())));
     return summarize(outcomes, true);
   }
 
@@ -138,7 +138,7 @@ public final class Lanes {
     }
     // A resumed run builds again, since another checkout may have installed its own modules.
     if (!open.contains(plan.daily())) {
-      open.add(0, Plan.build(listClasses(open)));
+      open.addFirst(Plan.build(listClasses(open)));
     }
     // The table has the time of a class's tests in CI, if CI runs some of them.
     Predicate<TestClass> ofUsualSize = test -> !(test.has("ci") && test.has("long"));
@@ -176,8 +176,8 @@ public final class Lanes {
         };
     Run run = new Run(RESULTS, options, allowed.stream().map(AllowedSkip::test).toList(), listener);
     Runtime.getRuntime().addShutdownHook(new Thread(run::stop));
-    List<Outcome> outcomes = new ArrayList<>(List.of(run.run(parts.get(0))));
-    if (outcomes.get(0).exitCode() == 0) {
+    List<Outcome> outcomes = new ArrayList<>(List.of(run.run(parts.getFirst())));
+    if (outcomes.getFirst().exitCode() == 0) {
       outcomes.addAll(run.runAll(parts.subList(1, parts.size())));
     }
     return outcomes;

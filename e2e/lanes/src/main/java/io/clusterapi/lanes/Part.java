@@ -24,7 +24,7 @@ record Part(
 
   /** A divisible part has the name of its first class. */
   static Part of(String program, List<TestClass> classes, boolean alone) {
-    return new Part(classes.get(0).name(), program, classes, alone, true);
+    return new Part(classes.getFirst().name(), program, classes, alone, true);
   }
 
   /** The same part with only these classes, if it is divisible. */

@@ -74,7 +74,7 @@ record Plan(List<TestClass> classes, Durations durations) {
     List<TestClass> older = select(test -> rotates(test) && turnsSinceShare(test, turn) > 0);
     older.removeIf(
         test -> !test.isIn(changes.get(Math.min(turnsSinceShare(test, turn), changes.size()) - 1)));
-    List<TestClass> changed = select(test -> older.contains(test) && test.isIn(changes.get(0)));
+    List<TestClass> changed = select(test -> older.contains(test) && test.isIn(changes.getFirst()));
     changed.sort(Comparator.comparingInt(durations::secondsOf));
     older.removeAll(changed);
     Collections.shuffle(older, new Random(turn));
@@ -90,7 +90,7 @@ record Plan(List<TestClass> classes, Durations durations) {
     parts.addAll(group(chosen, "-Pci -Dgroups=ci -Dtest.left-out=long", false));
     // With the longest parts first, both workers finish at about the same time.
     parts.sort(Comparator.comparingInt((Part part) -> durations.secondsOf(part)).reversed());
-    parts.add(0, daily());
+    parts.addFirst(daily());
     return parts;
   }
 

@@ -63,7 +63,7 @@ record TestClass(String module, String name, Set<String> tags, List<String> sour
       List<String> imported = find("import " + PACKAGE + "([\\w.]+\\." + parent + ");", text);
       Path sibling = file.resolveSibling(parent + ".java");
       texts.putAll(
-          readWithParents(imported.isEmpty() ? sibling : byName.get(imported.get(0)), byName));
+          readWithParents(imported.isEmpty() ? sibling : byName.get(imported.getFirst()), byName));
     }
     return texts;
   }

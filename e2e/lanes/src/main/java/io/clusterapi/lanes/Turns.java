@@ -49,7 +49,7 @@ final class Turns {
       // GitHub passes zeros for a new branch, and a force push can remove the commit.
       List<String> found = git.run("rev-list", "--ignore-missing", "-1", since, "--");
       if (!found.isEmpty()) {
-        return List.of(listChangesSince(found.get(0)));
+        return List.of(listChangesSince(found.getFirst()));
       }
       warnings.accept("This clone has no commit %s, so %s is used.".formatted(since, FILE));
     }
@@ -76,7 +76,7 @@ final class Turns {
         return commit;
       }
     }
-    String first = commits.isEmpty() ? "HEAD" : commits.get(commits.size() - 1);
+    String first = commits.isEmpty() ? "HEAD" : commits.getLast();
     return git.run("log", "-1", "--format=%H", "-G^  <version>", first, "--", "pom.xml").stream()
         .findFirst()
         .orElse(first);

@@ -128,12 +128,12 @@ class LanesTest {
     List<String> options = List.of(script, report.formatted(type, method, result));
     Part part =
         Part.fixed("a", "sh -c", List.of(new TestClass("m", "A", Set.of(), List.of())), false);
-    PassedParts passed = new PassedParts(folder.resolve("passed"), _classes -> "sources");
+    PassedParts passed = new PassedParts(folder.resolve("passed"), _ -> "sources");
     Run run = new Run(folder, options, List.of("A#optional"), passed::record);
 
-    assertThat(String.join("", run.runAll(List.of(part)).get(0).failures())).isEqualTo(failure);
+    assertThat(String.join("", run.runAll(List.of(part)).getFirst().failures())).isEqualTo(failure);
     assertThat(passed.findOpen(part).isEmpty()).isEqualTo(failure.isEmpty() && result.isEmpty());
-    assertThat(new PassedParts(passed.directory(), _classes -> "edited").findOpen(part))
+    assertThat(new PassedParts(passed.directory(), _ -> "edited").findOpen(part))
         .contains(part);
   }
 

@@ -84,7 +84,7 @@ class PlanTest {
         assertThat(ci.added()).isNotEmpty();
         assertThat(ci.postponed()).isNotEmpty();
       }
-      changes.add(0, Set.of());
+      changes.addFirst(Set.of());
     }
     assertThat(waiting).isEmpty();
     assertThat(plan.ci(Plan.SHARES + 1, changes).added()).isEmpty();
@@ -133,7 +133,7 @@ class PlanTest {
     Path file = directory.resolve("durations.txt");
 
     Files.writeString(
-        file, TABLE.update(Durations.measure(outcome, _test -> true), CLASSES).format());
+        file, TABLE.update(Durations.measure(outcome, _ -> true), CLASSES).format());
     Durations table = Durations.read(file);
 
     assertThat(two).map(table::secondsOf).containsExactly(150, 50);

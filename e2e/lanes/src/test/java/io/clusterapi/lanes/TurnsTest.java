@@ -68,7 +68,7 @@ class TurnsTest {
     Files.writeString(clone.resolve("new"), "");
     Files.writeString(clone.resolve("released"), "edited");
 
-    assertThat(new Turns(clone).findChanges(1, "", warnings::add).get(0))
+    assertThat(new Turns(clone).findChanges(1, "", warnings::add).getFirst())
         .containsOnly(Turns.FILE, "after-3", "new", "released");
   }
 
@@ -87,7 +87,7 @@ class TurnsTest {
     Turns turns = new Turns(origin);
 
     assertThat(turns.findChanges(6, "HEAD~1", warnings::add)).containsExactly(Set.of("after-3"));
-    assertThat(turns.findChanges(1, "0".repeat(40), warnings::add).get(0)).contains("after-2");
+    assertThat(turns.findChanges(1, "0".repeat(40), warnings::add).getFirst()).contains("after-2");
     assertThat(warnings).singleElement().asString().contains("0000");
   }
 

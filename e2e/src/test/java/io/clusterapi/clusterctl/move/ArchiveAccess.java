@@ -9,7 +9,7 @@ public final class ArchiveAccess {
 
   /** Opens an archive, and reads what a move or a restore reads before it contacts a server. */
   public static void open(Path file, ArchiveCipher cipher) {
-    Archive archive = Archive.openFile(file, salt -> cipher);
+    Archive archive = Archive.openFile(file, _ -> cipher);
     PlaneBackup.amount(archive.plan());
     archive.plan().lines();
   }

@@ -48,7 +48,7 @@ class HeldUpgradesTest {
   void oneMachineGoesAtATimeWithAndWithoutSurge() throws InterruptedException {
     new Recipe("aws", cluster.namespace(), cluster.name(), "v1.33.4", 3, 1)
         .bundle(List.of())
-        .apply(stack.api(), line -> {});
+        .apply(stack.api(), _ -> {});
     cluster.awaitReady(3, 1);
     try (KubernetesClient workload = WorkloadCluster.client(cluster)) {
       upgrade("v1.34.2", 1, "3.6.5-0", workload);
@@ -89,7 +89,7 @@ class HeldUpgradesTest {
                               .path("reason")
                               .asText()
                               .equals("WaitingForPreDrainHook")));
-      ObjectNode held = leaving(surge).get(0);
+      ObjectNode held = leaving(surge).getFirst();
       cluster.await(
           "all Nodes ready, each with kube-proxy",
           () ->
@@ -164,7 +164,7 @@ class HeldUpgradesTest {
             pod ->
                 pod.getMetadata().getName().startsWith(component + "-")
                     && Readiness.isPodReady(pod))
-        .map(pod -> pod.getSpec().getContainers().get(0).getImage())
+        .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
         .toList();
   }
 }

@@ -74,8 +74,8 @@ class OwnersTest {
   private void eachStageWaitsForTheOneBefore() throws InterruptedException {
     List<ObjectNode> stages =
         List.of(
-            cluster.workerMachines().get(0),
-            cluster.controlPlaneMachines().get(0),
+            cluster.workerMachines().getFirst(),
+            cluster.controlPlaneMachines().getFirst(),
             user.the("AWSCluster"));
     for (ObjectNode held : stages) {
       user.patch(

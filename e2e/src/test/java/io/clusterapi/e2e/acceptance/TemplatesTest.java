@@ -49,7 +49,7 @@ class TemplatesTest {
     }
     assertThat(names(cluster.machines())).isEqualTo(first);
 
-    ObjectNode larger = user.list("AWSMachineTemplate").get(0).retain("spec");
+    ObjectNode larger = user.list("AWSMachineTemplate").getFirst().retain("spec");
     larger.withObject("/spec/template/spec").put("instanceType", "m5.xlarge");
     user.create("AWSMachineTemplate", "larger", larger);
     templates("{spec: {infrastructureRef: {name: larger}}}");
@@ -117,7 +117,7 @@ class TemplatesTest {
   private void deleteInTheForeground() throws IOException, InterruptedException {
     String hook =
         "metadata: {annotations: {pre-terminate.delete.hook.machine.cluster.x-k8s.io/test: %s}}";
-    ObjectNode last = cluster.workerMachines().get(0);
+    ObjectNode last = cluster.workerMachines().getFirst();
     user.patch(last, hook.formatted("held"));
     assertThat(
             stack
@@ -132,7 +132,7 @@ class TemplatesTest {
     cluster.await(
         "the worker at its hook",
         () ->
-            condition(cluster.workerMachines().get(0), "Deleting")
+            condition(cluster.workerMachines().getFirst(), "Deleting")
                 .path("reason")
                 .asText()
                 .equals("WaitingForPreTerminateHook"));

@@ -102,7 +102,7 @@ final class User {
   ObjectNode the(String kind) {
     List<ObjectNode> all = list(kind);
     assertThat(all).as(kind).hasSize(1);
-    return all.get(0);
+    return all.getFirst();
   }
 
   /** Creates an object from its fields other than kind and name. */

@@ -310,7 +310,7 @@ class SharedKafkaTest {
               options.state().root(),
               List.of("aws"),
               Map.of(),
-              unused -> options.withServiceSettings(settings));
+              _ -> options.withServiceSettings(settings));
       return this;
     }
 

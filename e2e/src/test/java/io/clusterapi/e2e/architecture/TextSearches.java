@@ -169,19 +169,19 @@ final class TextSearches {
         readDynamic(dynamic, top(frame, Type.getArgumentCount(dynamic.desc)));
       } else if (step instanceof FieldInsnNode field) {
         if (step.getOpcode() == Opcodes.PUTSTATIC && field.desc.endsWith("/Pattern;")) {
-          aliases.put(keyOf(field), top(frame, 1).get(0));
+          aliases.put(keyOf(field), top(frame, 1).getFirst());
         } else if (step.getOpcode() == Opcodes.GETFIELD && isMessage(field.name, field.desc)) {
           messages.add(field);
         }
       } else if (step.getOpcode() == Opcodes.ARETURN) {
         // What a method returns of its arguments is linked at each call, which keeps callers apart.
-        top(frame, 1).get(0).insns.stream()
+        top(frame, 1).getFirst().insns.stream()
             .filter(origin -> messages.contains(origin) || method.name.startsWith("lambda$"))
             .forEach(origin -> link(origin, self));
       } else if (step.getOpcode() == Opcodes.CHECKCAST) {
-        pass(top(frame, 1).get(0), step);
+        pass(top(frame, 1).getFirst(), step);
       } else if (step.getOpcode() == Opcodes.AALOAD) {
-        pass(top(frame, 2).get(0), step);
+        pass(top(frame, 2).getFirst(), step);
       }
     }
   }
@@ -284,7 +284,7 @@ final class TextSearches {
   }
 
   private void link(Object source, Object target) {
-    flows.computeIfAbsent(source, any -> new ArrayList<>(1)).add(target);
+    flows.computeIfAbsent(source, _ -> new ArrayList<>(1)).add(target);
   }
 
   /** Tells which instruction or parameter a value comes from, however often it was copied. */

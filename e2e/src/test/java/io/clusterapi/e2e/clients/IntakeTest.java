@@ -233,7 +233,7 @@ class IntakeTest {
         .filter(
             all ->
                 all.stream().map(ManifestResult::getIndex).distinct().count()
-                    == all.get(0).getTotal())
+                    == all.getFirst().getTotal())
         .count();
   }
 

@@ -110,7 +110,7 @@ class PythonExamplesTest {
 
     List<ProducerRecord<byte[], byte[]>> clusters = new ArrayList<>(all);
     clusters.removeIf(record -> !record.topic().equals(Topics.CLUSTER_OBSERVED.name()));
-    ProducerRecord<byte[], byte[]> upgrading = withMilestones(clusters.get(0));
+    ProducerRecord<byte[], byte[]> upgrading = withMilestones(clusters.getFirst());
     clusters.addAll(List.of(upgrading, upgrading));
     publish("released-clusters", clusters);
     assertThat(lines("notifier", "--once", "--topic", "released-clusters"))

@@ -24,7 +24,7 @@ final class ApiSurface {
     List<Kind> kinds = Stream.concat(Kinds.all().stream(), InstallationKinds.ALL.stream()).toList();
     Discovery discovery = new Discovery(kinds).addEvents();
     SelfReviews.describe(discovery);
-    return new OpenApi(kinds, discovery, path -> true).whole();
+    return new OpenApi(kinds, discovery, _ -> true).whole();
   }
 
   static ObjectNode routes() {
@@ -50,7 +50,7 @@ final class ApiSurface {
     }
     operation
         .at("/requestBody/content")
-        .forEachEntry((type, body) -> route.withArrayProperty("accepts").add(type));
+        .forEachEntry((type, _) -> route.withArrayProperty("accepts").add(type));
     if (operation.at("/requestBody/required").asBoolean()) {
       route.putArray("required").add("a body");
     }

@@ -45,7 +45,7 @@ final class CommandSurface {
       names.forEach(name -> command.set(name, describe(argument)));
       if (argument.required()
           && (argument.group() == null || argument.group().multiplicity().min() > 0)) {
-        command.withArrayProperty("required").add(names.get(0));
+        command.withArrayProperty("required").add(names.getFirst());
       }
     }
     spec.subcommands()

@@ -29,7 +29,7 @@ final class PermissionSurface {
     ObjectNode policies = JsonNodeFactory.instance.objectNode();
     tables.forEach(
         (file, table) -> {
-          ProviderPolicy policy = new ProviderPolicy(table, (rights, objects) -> "");
+          ProviderPolicy policy = new ProviderPolicy(table, (_, _) -> "");
           ObjectNode features = policies.putObject(LastRelease.baseName(file));
           for (String feature : policy.features()) {
             ArrayNode permissions = features.putObject(feature).putArray("required");
@@ -48,8 +48,8 @@ final class PermissionSurface {
 
   /** The signs that a manifest of the release can show. */
   private static Stream<String> triggers(List<String> signs, Set<String> added) {
-    int first = !signs.isEmpty() && signs.get(0).startsWith("&") ? 1 : 0;
-    String scope = first == 0 ? "" : " with " + signs.get(0).substring(1);
+    int first = !signs.isEmpty() && signs.getFirst().startsWith("&") ? 1 : 0;
+    String scope = first == 0 ? "" : " with " + signs.getFirst().substring(1);
     return (signs.size() == first ? Stream.of("any manifest") : signs.stream().skip(first))
         .filter(sign -> Stream.of(sign.split("=")).noneMatch(added::contains))
         .filter(sign -> !Character.isUpperCase(sign.charAt(0)) || isKind(sign))

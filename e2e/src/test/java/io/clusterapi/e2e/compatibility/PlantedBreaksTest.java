@@ -236,7 +236,7 @@ class PlantedBreaksTest {
 
   private static Map<Path, String> edit(Map<Path, String> sources, String from, String to) {
     Map<Path, String> edited = new TreeMap<>(sources);
-    edited.replaceAll((file, text) -> text.replace(from, to));
+    edited.replaceAll((_, text) -> text.replace(from, to));
     assertThat(edited.equals(sources)).as("no source has %s", from).isFalse();
     return edited;
   }

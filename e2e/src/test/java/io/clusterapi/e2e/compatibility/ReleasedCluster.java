@@ -48,7 +48,7 @@ public record ReleasedCluster(ApiClient api, String name) {
   }
 
   public void delete() {
-    LastRelease.manifest(name).delete(api, Settings.patience(), line -> {});
+    LastRelease.manifest(name).delete(api, Settings.patience(), _ -> {});
   }
 
   private ConditionFactory await() {

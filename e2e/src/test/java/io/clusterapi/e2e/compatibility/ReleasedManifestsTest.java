@@ -127,7 +127,7 @@ class ReleasedManifestsTest {
   }
 
   private Bundle apply(Bundle bundle) {
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
     return bundle;
   }
 }

@@ -120,7 +120,7 @@ class CorrectionsTest {
       mistaken.findParents("kind").stream()
           .filter(one -> one.path("kind").asText().endsWith("MachineTemplate"))
           .filter(
-              any ->
+              _ ->
                   objects.stream()
                       .anyMatch(
                           one ->
@@ -269,8 +269,8 @@ class CorrectionsTest {
 
   private List<JsonNode> ofGroups(String pointer) {
     return List.of(
-        user.list(CONTROL_PLANE, "KubeadmControlPlane").get(0).at(pointer),
-        user.list(CORE, "MachineDeployment").get(0).at(pointer));
+        user.list(CONTROL_PLANE, "KubeadmControlPlane").getFirst().at(pointer),
+        user.list(CORE, "MachineDeployment").getFirst().at(pointer));
   }
 
   private void use(String name) {

@@ -45,7 +45,7 @@ record Operator(Stack stack, String namespace, Path home) {
             .filter(line -> line.matches("\\w+=.*"))
             .map(line -> line.split("=", 2))
             .collect(Collectors.toMap(halves -> halves[0], halves -> halves[1]));
-    read(readExample("cluster.yaml"), settings).apply(stack.api(), line -> {});
+    read(readExample("cluster.yaml"), settings).apply(stack.api(), _ -> {});
     new TestCluster(stack, namespace, "small").awaitReady(1, 1);
   }
 
@@ -53,7 +53,7 @@ record Operator(Stack stack, String namespace, Path home) {
   void createDemo() throws InterruptedException {
     new Recipe("vsphere", namespace, "demo", Recipe.KUBERNETES, 1, 1)
         .bundle(List.of())
-        .apply(stack.api(), line -> {});
+        .apply(stack.api(), _ -> {});
     new TestCluster(stack, namespace, "demo").awaitReady(1, 1);
   }
 
@@ -100,11 +100,11 @@ record Operator(Stack stack, String namespace, Path home) {
   }
 
   void apply(String manifests) {
-    read(manifests).apply(stack.api(), line -> {});
+    read(manifests).apply(stack.api(), _ -> {});
   }
 
   void apply(String manifests, Map<String, String> settings) {
-    read(manifests, settings).apply(stack.api(), line -> {});
+    read(manifests, settings).apply(stack.api(), _ -> {});
   }
 
   /** The lines of a dry run on the server. */

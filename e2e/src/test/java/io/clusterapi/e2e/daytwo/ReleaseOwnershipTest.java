@@ -66,7 +66,7 @@ class ReleaseOwnershipTest {
     editChart("network-next", "version: 1.20.0");
     awaitReleases("network-current Ready");
 
-    String proxy = stack.api().names(ADDONS, RELEASE, cluster.namespace()).get(0);
+    String proxy = stack.api().names(ADDONS, RELEASE, cluster.namespace()).getFirst();
     stack.api().delete(ADDONS, RELEASE, cluster.namespace(), proxy);
     awaitReleases("network-current Ready");
     assertThat(findAgent()).hasValue(agent);
@@ -197,7 +197,7 @@ class ReleaseOwnershipTest {
   }
 
   private String findFirstRelease() {
-    return stack.api().names(ADDONS, RELEASE, cluster.namespace()).get(0);
+    return stack.api().names(ADDONS, RELEASE, cluster.namespace()).getFirst();
   }
 
   private void annotate(String version, String kind, String name, String annotation) {

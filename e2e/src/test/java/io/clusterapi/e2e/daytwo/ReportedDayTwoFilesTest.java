@@ -149,7 +149,7 @@ class ReportedDayTwoFilesTest {
 
   private void checkUnknownGate() throws InterruptedException {
     user.createSmall();
-    String old = user.workers().get(0).at("/metadata/name").asText();
+    String old = user.workers().getFirst().at("/metadata/name").asText();
     user.apply(text);
     user.awaitStatus(OPERATIONS, "RolloutPolicy", "fleet", "Ready, which no selected Cluster has");
 
@@ -186,7 +186,7 @@ class ReportedDayTwoFilesTest {
 
   private void checkChangesInAFreeze() throws InterruptedException {
     user.createSmall();
-    String worker = user.workers().get(0).at("/metadata/name").asText();
+    String worker = user.workers().getFirst().at("/metadata/name").asText();
     String hook = "pre-drain.delete.hook.machine.cluster.x-k8s.io/mine";
     applyFreeze();
     user.patch(DEPLOYMENT, "small-workers", "spec: {template: {spec: {version: v1.35.2}}}");
@@ -219,7 +219,7 @@ class ReportedDayTwoFilesTest {
     user.patch(DEPLOYMENT, "small-workers", "spec: {template: {metadata: {annotations: null}}}");
     user.await(
         "a worker without the hook",
-        () -> !user.workers().get(0).at("/metadata/annotations").has(hook));
+        () -> !user.workers().getFirst().at("/metadata/annotations").has(hook));
   }
 
   /** Without a class, an edit in the same moment may overtake the hold, as the guide says. */
@@ -284,7 +284,7 @@ class ReportedDayTwoFilesTest {
     user.createSmall();
     user.createStore();
     user.clusterctl(0, "snapshot take small");
-    String first = user.list(OPERATIONS, SNAPSHOT).get(0).at("/metadata/name").asText();
+    String first = user.list(OPERATIONS, SNAPSHOT).getFirst().at("/metadata/name").asText();
 
     user.setSnapshotKey("B".repeat(42) + "A=");
     user.apply(text);

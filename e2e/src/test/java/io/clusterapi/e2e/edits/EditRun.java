@@ -89,7 +89,7 @@ final class EditRun {
 
   /** Edits without an effect stay apart, so that none hides behind the equal effect of another. */
   private boolean fits(Edit edit, List<Edit> batch) {
-    Edit first = batch.get(0);
+    Edit first = batch.getFirst();
     ObjectNode all = edit.applyTo(applyAll(batch));
     return isSilent(edit) == isSilent(first)
         && isSmall(edit)
@@ -169,7 +169,7 @@ final class EditRun {
       return Optional.of("the manual lists it as irreversible, but the revert is accepted");
     } catch (ApiFailure rejection) {
       return Optional.of("the revert's rejection does not name it: " + rejection.getMessage())
-          .filter(any -> !rejection.getMessage().contains(field));
+          .filter(_ -> !rejection.getMessage().contains(field));
     }
   }
 
@@ -193,7 +193,7 @@ final class EditRun {
       edits.forEach(
           edit -> report(edit, isSilent(edit) ? Outcome.NO_DIFFERENCE : Outcome.APPLIED, ""));
     } else if (edits.size() == 1) {
-      report(edits.get(0), Outcome.FAILED, problem.get());
+      report(edits.getFirst(), Outcome.FAILED, problem.get());
     } else {
       compare(edits.subList(0, edits.size() / 2));
       compare(edits.subList(edits.size() / 2, edits.size()));

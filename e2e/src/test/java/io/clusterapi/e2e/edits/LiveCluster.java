@@ -50,13 +50,13 @@ final class LiveCluster {
     delete();
     declared = object;
     manifest = subject.manifestWith(object);
-    new Bundle(manifest).apply(api, line -> {});
+    new Bundle(manifest).apply(api, _ -> {});
     if (!settle()) {
       return false;
     }
     if (subject.rollsControlPlane()) {
       // The first Machine runs kubeadm init, so only its successors can be compared.
-      String first = cluster.controlPlaneMachines().get(0).at("/metadata/name").asText();
+      String first = cluster.controlPlaneMachines().getFirst().at("/metadata/name").asText();
       api.delete(TestCluster.CORE, "Machine", Subject.NAME, first);
       return settle();
     }

@@ -77,7 +77,7 @@ class LiveEditsTest {
 
   private void play(Share share) {
     Subject subject = share.subject();
-    String name = subject.kindName() + " " + share.fields().get(0);
+    String name = subject.kindName() + " " + share.fields().getFirst();
     long start = System.nanoTime();
     try (SimulatedRun run = new SimulatedRun("LiveEdits-" + name.replace(' ', '-'), 0)) {
       run.inside(

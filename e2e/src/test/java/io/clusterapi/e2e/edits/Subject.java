@@ -132,9 +132,8 @@ record Subject(String provider, String flavor, String kindName) {
     ObjectNode poolClass =
         find(manifest, "ClusterClass").withArray("/spec/workers/machinePools").addObject();
     poolClass.put("class", "pool");
-    manifest.add(
-        0, toTemplate(find(pool, "AWSMachinePool"), poolClass.putObject("infrastructure")));
-    manifest.add(0, toTemplate(find(pool, "KubeadmConfig"), poolClass.putObject("bootstrap")));
+    manifest.addFirst(toTemplate(find(pool, "AWSMachinePool"), poolClass.putObject("infrastructure")));
+    manifest.addFirst(toTemplate(find(pool, "KubeadmConfig"), poolClass.putObject("bootstrap")));
     find(manifest, "Cluster")
         .withArray("/spec/topology/workers/machinePools")
         .addObject()

@@ -75,9 +75,9 @@ final class ValidEdits {
 
   private Optional<Edit> repair(Edit edit, List<FieldError> errors, int repairs) {
     if (errors.isEmpty() || repairs == 0) {
-      return Optional.of(edit).filter(any -> errors.isEmpty());
+      return Optional.of(edit).filter(_ -> errors.isEmpty());
     }
-    FieldError error = errors.get(0);
+    FieldError error = errors.getFirst();
     ObjectNode edited = edit.applyTo(declared);
     for (String other : suspects(error).filter(one -> !one.equals(edit.field())).toList()) {
       for (Edit addition : SchemaEdits.candidates(subject.kind(), edited, other, valuesIn(error))) {

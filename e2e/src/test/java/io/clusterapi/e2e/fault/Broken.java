@@ -65,7 +65,7 @@ final class Broken {
   static void heldWorker(Recording run) throws Exception {
     FaultCluster cluster = run.cluster("aws", 1, 1).apply();
     run.converge(LIMIT, cluster);
-    String worker = cluster.cluster().workerMachines().get(0).at("/metadata/name").asText();
+    String worker = cluster.cluster().workerMachines().getFirst().at("/metadata/name").asText();
     hold(run, worker, true);
     cluster.delete();
     run.awaitQuiet(Duration.ofSeconds(5));

@@ -87,7 +87,7 @@ class BrokerFailoverTest {
       Duration written = writers.awaitNewWrite();
       awaitAnswer(others, BrokerFailoverTest::leaderId, id -> id != lostId);
       Duration elected = Duration.ofNanos(System.nanoTime() - loss);
-      long end = awaitAnswer(others, BrokerFailoverTest::endOffset, offset -> true);
+      long end = awaitAnswer(others, BrokerFailoverTest::endOffset, _ -> true);
       awaitAnswer(others, BrokerFailoverTest::consumedOffset, offset -> offset > end);
       Duration consumed = Duration.ofNanos(System.nanoTime() - loss);
 
@@ -171,7 +171,7 @@ class BrokerFailoverTest {
     return admin
         .describeTopics(List.of(TOPIC))
         .allTopicNames()
-        .thenApply(topics -> topics.get(TOPIC).partitions().get(0).leader().id());
+        .thenApply(topics -> topics.get(TOPIC).partitions().getFirst().leader().id());
   }
 
   private static KafkaFuture<Long> endOffset(Admin admin) {

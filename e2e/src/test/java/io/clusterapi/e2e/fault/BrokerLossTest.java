@@ -40,7 +40,7 @@ class BrokerLossTest {
 
   @Test
   void servicesWithAStandbyRebuildKafka() throws Exception {
-    try (Stack started = start(1);
+    try (Stack _ = start(1);
         Standby standby = Standby.start(local, Component.MACHINE)) {
       loseEverything();
       loseATopic();
@@ -58,7 +58,7 @@ class BrokerLossTest {
 
   @Test
   void activeReplicasRebuildKafka() throws Exception {
-    try (Stack started = start(2)) {
+    try (Stack _ = start(2)) {
       loseTheTail(() -> {});
       loseATopic();
       loseEverything();
@@ -125,7 +125,7 @@ class BrokerLossTest {
                 .createTopics(List.of(new NewTopic(topic, 1, (short) 1)))
                 .all()
                 .toCompletionStage()
-                .exceptionally(exists -> null)
+                .exceptionally(_ -> null)
                 .toCompletableFuture()
                 .get();
           });

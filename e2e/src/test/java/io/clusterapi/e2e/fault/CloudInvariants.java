@@ -33,7 +33,7 @@ final class CloudInvariants {
       if (!Hosts.isHost(entry)) {
         continue;
       }
-      Set<String> hosts = live.computeIfAbsent(Hosts.owner(entry), owner -> new HashSet<>());
+      Set<String> hosts = live.computeIfAbsent(Hosts.owner(entry), _ -> new HashSet<>());
       if (Hosts.isCreate(entry)) {
         hosts.add(entry.path("id").asText());
       } else if (Hosts.isDelete(entry)) {

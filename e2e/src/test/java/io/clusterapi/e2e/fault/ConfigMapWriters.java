@@ -73,9 +73,9 @@ public final class ConfigMapWriters implements AutoCloseable {
           unavailable.add(name);
         }
       }
-    } catch (IOException noAnswer) {
+    } catch (IOException _) {
       // The write may be stored or not, and both are right.
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -110,7 +110,7 @@ public final class ConfigMapWriters implements AutoCloseable {
   public void assertNothingIsLost() throws IOException, InterruptedException {
     Set<String> expected = acknowledged();
     String list =
-        http.send(request(ports.get(0)).build(), HttpResponse.BodyHandlers.ofString()).body();
+        http.send(request(ports.getFirst()).build(), HttpResponse.BodyHandlers.ofString()).body();
     assertThat(Set.copyOf(Mapper.json().readTree(list).path("items").findValuesAsText("name")))
         .containsAll(expected)
         .noneMatch(unavailable::contains);

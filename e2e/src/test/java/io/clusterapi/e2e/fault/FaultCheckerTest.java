@@ -143,7 +143,7 @@ class FaultCheckerTest {
 
   static Stream<Arguments> broken() {
     return Stream.of(
-        broken("I1", "an acknowledged write that is not told", r -> r.topics.remove(0)),
+        broken("I1", "an acknowledged write that is not told", r -> r.topics.removeFirst()),
         broken(
             "I1",
             "an acknowledged write that is not read",

@@ -185,7 +185,7 @@ public final class FaultCluster {
                 .stack()
                 .api()
                 .delete(TestCluster.CORE, "Cluster", cluster.namespace(), name()),
-        existed -> 0L);
+        _ -> 0L);
     return this;
   }
 
@@ -193,7 +193,7 @@ public final class FaultCluster {
   public FaultCluster awaitGone() throws InterruptedException {
     cluster.awaitGone();
     gone = Instant.now();
-    bundle.delete(recording.stack().api(), Duration.ZERO, line -> {});
+    bundle.delete(recording.stack().api(), Duration.ZERO, _ -> {});
     return this;
   }
 

@@ -170,7 +170,7 @@ class FleetRolloutTest {
     commit(git.clusterClass);
     awaitPolicy("the end of the revert", status -> Progress.of(status).isReady());
     awaitHealthy();
-    assertThat(ledger.check(this::hosts)).containsExactlyElementsOf(git.stages.get(0).clusters());
+    assertThat(ledger.check(this::hosts)).containsExactlyElementsOf(git.stages.getFirst().clusters());
     assertThat(ledger.isBalanced()).isTrue();
     assertThat(hosts()).isEqualTo(before);
   }
@@ -180,7 +180,7 @@ class FleetRolloutTest {
     git.revert();
     git.addWorkerCommand("echo fixed");
     commit(git.clusterClass);
-    awaitPolicy("cured canaries", status -> status.stages.get(0).upToDate == 2);
+    awaitPolicy("cured canaries", status -> status.stages.getFirst().upToDate == 2);
     setDeadline("20m");
     awaitAllChanged(ledger);
   }
@@ -194,12 +194,12 @@ class FleetRolloutTest {
         "new hosts of the canaries",
         status -> holdsAllFrom(1, status) && ledger.check(this::hosts).size() >= 2);
     setDeadline("15s");
-    awaitPolicy("the stop", status -> status.stages.get(0).failed == 2);
+    awaitPolicy("the stop", status -> status.stages.getFirst().failed == 2);
     Progress stop = Progress.of(status());
     report(stop.message());
     assertThat(stop.isStalled()).isTrue();
     assertThat(stop.message()).contains("stage canary", "fleet-000", "did not finish within 15s");
-    assertThat(ledger.check(this::hosts)).containsExactlyElementsOf(git.stages.get(0).clusters());
+    assertThat(ledger.check(this::hosts)).containsExactlyElementsOf(git.stages.getFirst().clusters());
     return ledger;
   }
 
@@ -403,7 +403,7 @@ class FleetRolloutTest {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(1))
-        .ignoreExceptionsMatching(failure -> !kills.isEmpty())
+        .ignoreExceptionsMatching(_ -> !kills.isEmpty())
         .until(request, Objects::nonNull);
   }
 

@@ -172,7 +172,7 @@ class KafkaLossTest {
   }
 
   private void anOperatorRemovesAStateWithoutAnObject() throws Exception {
-    var state = stack.events().records(Topics.MACHINESET_DESIRED.name()).get(0);
+    var state = stack.events().records(Topics.MACHINESET_DESIRED.name()).getFirst();
     // The leader's search for late records would find an old revision.
     RecordHeaders headers = new RecordHeaders(state.headers().toArray());
     headers.remove("capi-revision").add("capi-revision", "999999".getBytes(StandardCharsets.UTF_8));

@@ -38,7 +38,7 @@ public final class Nemesis {
     Duration took = Duration.between(start, Instant.now());
     run.history().fault("restarted", component.id());
     recoveries.add(took);
-    ofEach.computeIfAbsent(component, unused -> new ArrayList<>()).add(took);
+    ofEach.computeIfAbsent(component, _ -> new ArrayList<>()).add(took);
     return took;
   }
 

@@ -47,10 +47,10 @@ final class Quiet {
     List<JsonNode> ledger = LedgerReader.read(stack.local().port(Component.SIMULATOR), false);
     boolean news = seen.size() != records || ledger.size() != entries;
     if (seen.size() != records && !seen.isEmpty()) {
-      ConsumerRecord<String, byte[]> last = seen.get(seen.size() - 1);
+      ConsumerRecord<String, byte[]> last = seen.getLast();
       lastNews = "record %s@%d %s".formatted(last.topic(), last.offset(), last.key());
     } else if (news && !ledger.isEmpty()) {
-      lastNews = "ledger " + ledger.get(ledger.size() - 1);
+      lastNews = "ledger " + ledger.getLast();
     }
     records = seen.size();
     entries = ledger.size();

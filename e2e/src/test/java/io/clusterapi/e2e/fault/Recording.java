@@ -304,7 +304,7 @@ public final class Recording implements AutoCloseable {
   }
 
   private static long lastTick(List<JsonNode> ledger) {
-    return ledger.isEmpty() ? 0 : ledger.get(ledger.size() - 1).path("tick").asLong();
+    return ledger.isEmpty() ? 0 : ledger.getLast().path("tick").asLong();
   }
 
   private String again() {

@@ -38,7 +38,7 @@ final class Replay {
               .anyMatch(topic -> topic.name().equals(record.topic()));
       if (heard) {
         byKey
-            .computeIfAbsent(record.topic() + " " + record.key(), key -> new ArrayList<>())
+            .computeIfAbsent(record.topic() + " " + record.key(), _ -> new ArrayList<>())
             .add(record);
       }
     }

@@ -312,7 +312,7 @@ class ReplicasTest {
       JsonNode list = RunFolder.JSON.readTree(replicas.get(reader, path, token));
       assertThat(list.path("items")).hasSize(CLUSTERS);
     }
-    JsonNode before = RunFolder.JSON.readTree(replicas.get(all.get(0), path, token));
+    JsonNode before = RunFolder.JSON.readTree(replicas.get(all.getFirst(), path, token));
     String name = before.at("/items/0/metadata/name").asText();
     for (String tier : List.of("silver", "gold", "bronze")) {
       var patch = RunFolder.JSON.createObjectNode();

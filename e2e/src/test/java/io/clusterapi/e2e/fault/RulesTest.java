@@ -31,12 +31,12 @@ class RulesTest {
     Map<Component, List<Rule>> rules = new TreeMap<>();
     for (Failpoint point : Failpoint.values()) {
       rules
-          .computeIfAbsent(Component.provider("aws"), service -> new ArrayList<>())
+          .computeIfAbsent(Component.provider("aws"), _ -> new ArrayList<>())
           .add(point.rule(1, Path.of("reached")));
     }
     for (Protection protection : Protection.values()) {
       for (Component service : protection.services()) {
-        rules.computeIfAbsent(service, any -> new ArrayList<>()).addAll(protection.rules(service));
+        rules.computeIfAbsent(service, _ -> new ArrayList<>()).addAll(protection.rules(service));
       }
     }
     rules.get(Component.provider("aws")).addAll(ReplicasTest.withoutFence());

@@ -93,12 +93,12 @@ public final class StoreInvariant {
     Map<Place, Integer> partitions = new HashMap<>();
     for (ConsumerRecord<String, byte[]> record : records) {
       Place place = new Place(record.topic(), record.key());
-      if (partitions.computeIfAbsent(place, absent -> record.partition()) != record.partition()) {
+      if (partitions.computeIfAbsent(place, _ -> record.partition()) != record.partition()) {
         differences.add("two partitions have " + place);
       }
       compacted.compute(
           place,
-          (same, before) ->
+          (_, _) ->
               record.value() == null
                   ? null
                   : new Last(
@@ -150,7 +150,7 @@ public final class StoreInvariant {
       String[] cells = row.split(" ");
       String service = cells[0].replace('_', '-');
       Place place = new Place(cells[1], cells[2]);
-      viewed.computeIfAbsent(service, absent -> new HashSet<>()).add(place);
+      viewed.computeIfAbsent(service, _ -> new HashSet<>()).add(place);
       Last last = compacted.get(place);
       if (last == null || last.revision() != Long.parseLong(cells[3])) {
         differences.add(

@@ -41,7 +41,7 @@ final class StreamInvariants {
     for (JsonNode record : topics) {
       JsonNode meta = record.at("/value/meta");
       if (!meta.isMissingNode()) {
-        told.computeIfAbsent(object(meta), key -> new HashSet<>())
+        told.computeIfAbsent(object(meta), _ -> new HashSet<>())
             .add(meta.path("resourceVersion").asLong());
       }
     }
@@ -164,7 +164,7 @@ final class StreamInvariants {
           inits
               .computeIfAbsent(
                   meta.path("namespace").asText() + "/" + meta.path("cluster").asText(),
-                  cluster -> new HashSet<>())
+                  _ -> new HashSet<>())
               .add(meta.path("uid").asText());
         }
       }

@@ -29,7 +29,7 @@ public final class TopicDump {
     try {
       // Namespaces with what follows: a row may need two.
       return RecordKey.parse(record.key()).namespace().startsWith(namespace);
-    } catch (RuntimeException anybodysKey) {
+    } catch (RuntimeException _) {
       return true;
     }
   }
@@ -51,7 +51,7 @@ public final class TopicDump {
       SpecificRecord value = CODEC.decode(record.value());
       line.put("type", value.getSchema().getName());
       line.set("value", RunFolder.JSON.readTree(value.toString()));
-    } catch (RuntimeException | JsonProcessingException e) {
+    } catch (RuntimeException | JsonProcessingException _) {
       line.put("type", "unreadable");
     }
     return line;

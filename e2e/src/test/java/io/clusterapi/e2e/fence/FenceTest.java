@@ -80,7 +80,7 @@ class FenceTest {
       apply(old, page.split("```(yaml)?\n", -1)[1].replace("demo", "eks"));
       new Recipe("azure", NAMESPACE, "aks", Recipe.KUBERNETES, 1, 1)
           .bundle("aks", List.of())
-          .apply(old.api(), line -> {});
+          .apply(old.api(), _ -> {});
       plain.awaitReady(1, 1);
       List<TestCluster> all = List.of(plain, cluster(old, "eks"), cluster(old, "aks"));
       until("all answer", () -> all.stream().allMatch(TestCluster::isInitialized));
@@ -282,7 +282,7 @@ class FenceTest {
               .api()
               .list(TestCluster.CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE)
               .items()
-              .get(0);
+              .getFirst();
       assertThat(describe(plane, "plain") + controlPlane.path("status"))
           .doesNotContain("snapshot restore");
       pass(Duration.ofSeconds(3));
@@ -314,6 +314,6 @@ class FenceTest {
   }
 
   private static void apply(Stack plane, String manifests) {
-    Bundle.read(manifests, name -> Optional.empty()).apply(plane.api(), line -> {});
+    Bundle.read(manifests, _ -> Optional.empty()).apply(plane.api(), _ -> {});
   }
 }

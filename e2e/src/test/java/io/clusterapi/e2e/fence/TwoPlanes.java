@@ -103,7 +103,7 @@ final class TwoPlanes implements AutoCloseable {
     Predicate<InetSocketAddress> outside =
         to -> to.getPort() == simulator || !to.getAddress().getHostAddress().equals("127.0.0.1");
     for (Component service : components(old).filter(one -> !isServer(one)).toList()) {
-      old.plane().process(service).cutOff(partitioned ? outside : to -> false);
+      old.plane().process(service).cutOff(partitioned ? outside : _ -> false);
     }
   }
 
@@ -141,10 +141,10 @@ final class TwoPlanes implements AutoCloseable {
   static void replaceControlPlane(Stack plane, String name) throws InterruptedException {
     TestCluster cluster = cluster(plane, name);
     List<String> before = names(cluster.controlPlaneMachines());
-    plane.api().delete(TestCluster.CORE, "Machine", NAMESPACE, before.get(0));
+    plane.api().delete(TestCluster.CORE, "Machine", NAMESPACE, before.getFirst());
     cluster.await(
         "another control-plane Machine",
-        () -> !names(cluster.controlPlaneMachines()).contains(before.get(0)));
+        () -> !names(cluster.controlPlaneMachines()).contains(before.getFirst()));
   }
 
   static List<String> names(List<ObjectNode> objects) {

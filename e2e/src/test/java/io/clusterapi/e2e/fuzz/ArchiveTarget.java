@@ -86,7 +86,7 @@ final class ArchiveTarget implements FuzzTarget {
     try {
       ArchiveAccess.open(file, new ArchiveCipher(KEY));
       return true;
-    } catch (Failure e) {
+    } catch (Failure _) {
       return false;
     } finally {
       Files.delete(file);
@@ -97,7 +97,7 @@ final class ArchiveTarget implements FuzzTarget {
     byte[] checked;
     try {
       checked = ChartArchiveAccess.check(archive);
-    } catch (OperationFailure e) {
+    } catch (OperationFailure _) {
       return false;
     }
     // Helm reads the repacked archive, so the checks must hold for it too.
@@ -109,7 +109,7 @@ final class ArchiveTarget implements FuzzTarget {
     try {
       unseal(sealed);
       return true;
-    } catch (SealException e) {
+    } catch (SealException _) {
       return false;
     }
   }

@@ -37,7 +37,7 @@ final class CalendarTarget implements FuzzTarget {
     MaintenanceWindow window;
     try {
       window = admit(Bodies.json(input));
-    } catch (ApiFailure | AdmissionRefused e) {
+    } catch (ApiFailure | AdmissionRefused _) {
       checkDuration(new String(input, UTF_8));
       return false;
     }

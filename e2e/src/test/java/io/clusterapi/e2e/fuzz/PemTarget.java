@@ -63,7 +63,7 @@ final class PemTarget implements FuzzTarget {
   private static <T> Optional<T> read(Supplier<T> reader) {
     try {
       return Optional.of(reader.get());
-    } catch (PemException e) {
+    } catch (PemException _) {
       return Optional.empty();
     }
   }
@@ -71,7 +71,7 @@ final class PemTarget implements FuzzTarget {
   private static Optional<String> convertForKafka(String pem) {
     try {
       return Optional.of(PemKey.pkcs8(pem, "capi.kafka.key-file"));
-    } catch (WrongSetting e) {
+    } catch (WrongSetting _) {
       return Optional.empty();
     }
   }

@@ -44,7 +44,7 @@ final class ProjectFiles {
   private static Stream<ObjectNode> objectsOf(String document) {
     try {
       return Manifests.read(document, Limits.DEFAULT).stream().map(ManifestObject::tree);
-    } catch (ManifestInvalid e) {
+    } catch (ManifestInvalid _) {
       return Stream.empty();
     }
   }

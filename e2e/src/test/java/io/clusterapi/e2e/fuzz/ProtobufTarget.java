@@ -42,7 +42,7 @@ final class ProtobufTarget implements FuzzTarget {
     UnknownFieldSet envelope =
         UnknownFieldSet.parseFrom(ByteString.copyFrom(input).substring(MAGIC.size()));
     List<ByteString> contents = envelope.getField(OBJECT_FIELD).getLengthDelimitedList();
-    ByteString content = contents.isEmpty() ? ByteString.EMPTY : contents.get(contents.size() - 1);
+    ByteString content = contents.isEmpty() ? ByteString.EMPTY : contents.getLast();
     ByteString rewritten =
         MAGIC
             .concat(envelope.toByteString())

@@ -75,7 +75,7 @@ final class SelectorTarget implements FuzzTarget {
     MaintenanceWindowSpec spec;
     try {
       spec = CalendarTarget.admit(fields.set("clusterSelector", Bodies.json(input))).getSpec();
-    } catch (ApiFailure | AdmissionRefused e) {
+    } catch (ApiFailure | AdmissionRefused _) {
       return false;
     }
     LabelSelector query = LabelSelector.parse(LabelSelectors.format(spec.clusterSelector));

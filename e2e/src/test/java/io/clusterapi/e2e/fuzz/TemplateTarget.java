@@ -24,7 +24,7 @@ final class TemplateTarget implements FuzzTarget {
 
   private final List<String> cases =
       ProjectFiles.read("libs/topology/src/test/oracle/cases.jsonl").lines().toList();
-  private final JsonNode variables = json(cases.get(0)).path("variables");
+  private final JsonNode variables = json(cases.getFirst()).path("variables");
 
   @Override
   public boolean accepts(byte[] input) {

@@ -21,7 +21,7 @@ final class YamlTarget implements FuzzTarget {
     JsonNode value;
     try {
       value = Manifests.value(TextFiles.decode(input), Limits.DEFAULT);
-    } catch (ManifestInvalid | CharConversionException e) {
+    } catch (ManifestInvalid | CharConversionException _) {
       return false;
     }
     JsonNode holder = Mapper.json().createObjectNode().set("value", value);

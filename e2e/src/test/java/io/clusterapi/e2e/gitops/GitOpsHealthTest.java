@@ -87,7 +87,7 @@ class GitOpsHealthTest {
         () -> {
           new Recipe("aws", cluster.namespace(), cluster.name(), FIRST, 1, 1)
               .bundle(List.of())
-              .apply(stack.api(), line -> {});
+              .apply(stack.api(), _ -> {});
           apply(pool);
         });
     replace("upgrade", SECOND, () -> setVersions(SECOND));

@@ -75,7 +75,7 @@ final class MistakeRun {
       if (plan.shared()) {
         runNeighbor(0);
       }
-      references.computeIfAbsent(flavor, any -> takeInventory());
+      references.computeIfAbsent(flavor, _ -> takeInventory());
       if (plan.moment() == Moment.CREATION) {
         pruneAll();
       }
@@ -326,7 +326,7 @@ final class MistakeRun {
     if (items.contains("HelmChartProxy") && items.contains("Cluster")) {
       readContents().stream()
           .filter(item -> item.startsWith("DaemonSet"))
-          .forEach(item -> items.add("DaemonSet"));
+          .forEach(_ -> items.add("DaemonSet"));
     }
     return items.stream()
         .collect(Collectors.groupingBy(item -> item, TreeMap::new, Collectors.counting()));

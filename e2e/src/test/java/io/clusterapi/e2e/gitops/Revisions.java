@@ -122,7 +122,7 @@ final class Revisions implements AutoCloseable {
   }
 
   Optional<Revision> last(String kind) {
-    return of(kind).stream().reduce((earlier, later) -> later);
+    return of(kind).stream().reduce((_, later) -> later);
   }
 
   int count() {

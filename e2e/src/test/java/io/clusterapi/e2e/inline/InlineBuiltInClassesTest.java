@@ -43,7 +43,7 @@ class InlineBuiltInClassesTest {
 
     Stored after(List<ObjectNode> manifest) {
       Proposal proposal = new Proposal(this, manifest, "default");
-      List<ObjectNode> planned = proposal.plan(proposal.affected().get(0)).plan().apply();
+      List<ObjectNode> planned = proposal.plan(proposal.affected().getFirst()).plan().apply();
       return new Stored(planned.stream().map(this::tryApply).toList());
     }
 
@@ -75,7 +75,7 @@ class InlineBuiltInClassesTest {
 
     assertThat(first.after(inline).specs()).isNotEmpty().isEqualTo(first.specs());
     assertThat(firstInline.after(referring).specs()).isEqualTo(firstInline.specs());
-    ProviderCatalog.ofKind(first.objects().get(0).path("kind").asText())
+    ProviderCatalog.ofKind(first.objects().getFirst().path("kind").asText())
         .orElseThrow()
         .policy()
         .ifPresent(

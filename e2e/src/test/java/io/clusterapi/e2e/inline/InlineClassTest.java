@@ -93,7 +93,7 @@ class InlineClassTest {
   }
 
   private void repairByExpression() throws InterruptedException {
-    ObjectNode worker = shop.cluster().workerMachines().get(0);
+    ObjectNode worker = shop.cluster().workerMachines().getFirst();
     reportDeadlock(canary, "Planned");
     List<String> spared = canary.machineNames();
     Instant since = reportDeadlock(shop, "DockerHung");
@@ -101,7 +101,7 @@ class InlineClassTest {
     shop.cluster().await("a new worker", () -> !shop.machineNames().contains(name(worker)));
     shop.awaitSettled(1, 1);
 
-    ObjectNode successor = shop.cluster().workerMachines().get(0);
+    ObjectNode successor = shop.cluster().workerMachines().getFirst();
     assertThat(name(successor)).isNotEqualTo(name(worker));
     assertThat(Instant.parse(successor.at("/metadata/creationTimestamp").asText()))
         .isAfterOrEqualTo(since.plusSeconds(120));
@@ -112,7 +112,7 @@ class InlineClassTest {
 
   private static Instant reportDeadlock(ClassCluster of, String reason) {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    String node = of.cluster().workerMachines().get(0).at("/status/nodeRef/name").asText();
+    String node = of.cluster().workerMachines().getFirst().at("/status/nodeRef/name").asText();
     try (KubernetesClient client = WorkloadCluster.client(of.cluster())) {
       client
           .nodes()
@@ -141,7 +141,7 @@ class InlineClassTest {
     awaitSource("aws-control-plane");
     apply(InlineClass.of(referring));
     awaitSource("");
-    new Bundle(listClassTemplates(stack)).delete(stack.api(), Settings.patience(), line -> {});
+    new Bundle(listClassTemplates(stack)).delete(stack.api(), Settings.patience(), _ -> {});
 
     assertThat(listClassTemplates(stack)).as("the templates are no longer in use").isEmpty();
     Thread.sleep(Duration.ofMinutes(1).toMillis());
@@ -164,7 +164,7 @@ class InlineClassTest {
     apply(read("examples/rollout-policy.yaml"));
     List<String> oldCanary = canary.machineNames();
     List<String> oldShop = shop.machineNames();
-    String oldWorker = name(shop.cluster().workerMachines().get(0));
+    String oldWorker = name(shop.cluster().workerMachines().getFirst());
     List<ObjectNode> changed = InlineClass.of(manifest(true));
     assertThat(shop.plan(changed).out()).contains("KubeadmConfigTemplate", "canary", "shop");
 
@@ -180,7 +180,7 @@ class InlineClassTest {
     assertThat(oldShop)
         .filteredOn(one -> !shop.machineNames().contains(one))
         .containsExactly(oldWorker);
-    String worker = name(shop.cluster().workerMachines().get(0));
+    String worker = name(shop.cluster().workerMachines().getFirst());
     JsonNode data =
         stack.api().get("v1", "Secret", NAMESPACE, worker).orElseThrow().at("/data/value");
     assertThat(Base64.getDecoder().decode(data.asText()))
@@ -216,7 +216,7 @@ class InlineClassTest {
       assertThat(moved.machineNames()).containsAll(machines);
 
       new Bundle(InlineClass.of(manifest(true)))
-          .delete(target.api(), Settings.patience(), line -> {});
+          .delete(target.api(), Settings.patience(), _ -> {});
       moved.awaitNothingLeft();
       new ClassCluster(target, new TestCluster(target, NAMESPACE, "canary")).awaitNothingLeft();
       assertThat(target.api().names(TestCluster.CORE, "ClusterClass", NAMESPACE)).isEmpty();
@@ -229,7 +229,7 @@ class InlineClassTest {
     List<ObjectNode> all = new ArrayList<>(read("examples/aws-topology.yaml"));
     ObjectNode first = InlineClass.find(all, "Cluster").deepCopy();
     first.withObject("/metadata").put("name", "canary").putObject("labels").put("ring", "canary");
-    all.add(0, first);
+    all.addFirst(first);
     ClassCluster.workers(InlineClass.find(all, "ClusterClass").get("spec"))
         .withArray("/healthCheck/checks/unhealthyExpressions")
         .addObject()
@@ -245,7 +245,7 @@ class InlineClassTest {
 
   private static List<ObjectNode> read(String example) throws IOException {
     List<ObjectNode> objects =
-        Bundle.read(Files.readString(Settings.root().resolve(example)), name -> Optional.empty())
+        Bundle.read(Files.readString(Settings.root().resolve(example)), _ -> Optional.empty())
             .objects();
     objects.forEach(object -> object.withObject("/metadata").put("namespace", NAMESPACE));
     return objects;

@@ -275,7 +275,7 @@ final class BusyInstallation implements AutoCloseable {
           }
         }
       }
-    } catch (IOException | UncheckedIOException podIsGone) {
+    } catch (IOException | UncheckedIOException _) {
       // The next turn sees the other Pods.
     }
   }

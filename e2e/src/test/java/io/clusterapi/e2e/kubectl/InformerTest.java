@@ -83,7 +83,7 @@ class InformerTest {
               () ->
                   assertThat(seen.values)
                       .hasSize(OBJECTS)
-                      .allSatisfy((name, values) -> assertThat(values).isEqualTo(all)));
+                      .allSatisfy((_, values) -> assertThat(values).isEqualTo(all)));
       assertThat(informer.getStore().list())
           .hasSize(OBJECTS)
           .allSatisfy(
@@ -129,7 +129,7 @@ class InformerTest {
         outOfOrder.add("%s: %d after %d".formatted(name, version, last));
       }
       values
-          .computeIfAbsent(name, unused -> Collections.synchronizedList(new ArrayList<>()))
+          .computeIfAbsent(name, _ -> Collections.synchronizedList(new ArrayList<>()))
           .add(Integer.parseInt(map.getData().get("n")));
     }
   }

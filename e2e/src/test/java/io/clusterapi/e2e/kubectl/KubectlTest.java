@@ -194,7 +194,7 @@ class KubectlTest {
     String ns = "awaited";
     TestCluster cluster = new TestCluster(stack, ns, "awaited");
     Bundle bundle = cluster.builtIn(1, 0);
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
 
     assertThat(
             kubectl.ok(
@@ -216,7 +216,7 @@ class KubectlTest {
 
     assertThat(cluster.cluster()).isEmpty();
     assertThat(cluster.machines()).isEmpty();
-    bundle.delete(stack.api(), Duration.ZERO, line -> {});
+    bundle.delete(stack.api(), Duration.ZERO, _ -> {});
   }
 
   @Test

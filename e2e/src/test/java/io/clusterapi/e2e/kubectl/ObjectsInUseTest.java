@@ -135,7 +135,7 @@ class ObjectsInUseTest {
     String worker = markWorker(stack);
     assertStay(machines);
     assertThat(
-            Conditions.message(Conditions.read(cluster.workerMachines().get(0)), "OwnerRemediated"))
+            Conditions.message(Conditions.read(cluster.workerMachines().getFirst()), "OwnerRemediated"))
         .contains(TEMPLATE + " forced-md-0");
     sync();
     awaitReplacement(worker);
@@ -152,7 +152,7 @@ class ObjectsInUseTest {
     assertStay(machines);
     assertThat(api.get(path(workers)).json().path("status").toString())
         .contains(TEMPLATE + " forced-md-0-next does not exist");
-    worker = name(cluster.workerMachines().get(0));
+    worker = name(cluster.workerMachines().getFirst());
     templates().forEach(template -> rename(template.get("metadata")));
     sync();
     awaitReplacement(worker);
@@ -183,7 +183,7 @@ class ObjectsInUseTest {
   @Test
   void aDeletionThatHasWaitedAsksTheProtectionAgain() throws Exception {
     create("late");
-    String member = name(cluster.controlPlaneMachines().get(0));
+    String member = name(cluster.controlPlaneMachines().getFirst());
     List<ObjectNode> pruned = List.of(find("KubeadmControlPlane"), find("AWSCluster"));
     for (ObjectNode object : pruned) {
       delete(object, "");
@@ -216,13 +216,13 @@ class ObjectsInUseTest {
     ObjectNode hook =
         yaml(
             "metadata: {annotations: {pre-terminate.delete.hook.machine.cluster.x-k8s.io/test: ''}}");
-    String member = name(cluster.controlPlaneMachines().get(0));
+    String member = name(cluster.controlPlaneMachines().getFirst());
     stack.api().patch(TestCluster.CORE, "Machine", "bare", member, hook);
     delete(find("MachineDeployment"), "");
     delete(find("KubeadmControlPlane"), "");
     cluster.await(
         "the deletion of the control plane",
-        () -> cluster.controlPlaneMachines().get(0).path("metadata").has("deletionTimestamp"));
+        () -> cluster.controlPlaneMachines().getFirst().path("metadata").has("deletionTimestamp"));
     protect(true);
     hook.withObject("/metadata/annotations")
         .properties()
@@ -378,7 +378,7 @@ class ObjectsInUseTest {
   }
 
   private String markWorker(Stack plane) {
-    String worker = name(cluster.workerMachines().get(0));
+    String worker = name(cluster.workerMachines().getFirst());
     ObjectNode mark = yaml("metadata: {annotations: {cluster.x-k8s.io/remediate-machine: ''}}");
     plane.api().patch(TestCluster.CORE, "Machine", cluster.namespace(), worker, mark);
     return worker;

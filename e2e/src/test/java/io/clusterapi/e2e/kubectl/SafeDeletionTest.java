@@ -86,7 +86,7 @@ class SafeDeletionTest {
     assertThat(
             new ManifestTopic(stack)
                 .submit("guarded", "delete", cluster.cluster().orElseThrow().toString(), 1)
-                .get(0)
+                .getFirst()
                 .getCode())
         .isEqualTo(403);
     assertThat(clusterctl(stack, 1, "guarded", "--dry-run")).contains(Protection.ANNOTATION);
@@ -211,7 +211,7 @@ class SafeDeletionTest {
         .api()
         .list("operations.clusterapi.io/v1alpha1", "DeletionRequest", "late")
         .items()
-        .get(0);
+        .getFirst();
   }
 
   private static String clusterctl(Stack plane, int code, String name, String options) {

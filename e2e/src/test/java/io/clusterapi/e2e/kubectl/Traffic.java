@@ -99,7 +99,7 @@ final class Traffic implements AutoCloseable {
       fail("%s %s: %d %s".formatted(method, path, answer.statusCode(), answer.body()));
     } catch (IOException e) {
       fail("%s %s: %s".formatted(method, path, e));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     return MissingNode.getInstance();
@@ -121,7 +121,7 @@ final class Traffic implements AutoCloseable {
       endedWatches.incrementAndGet();
     } catch (IOException | UncheckedIOException e) {
       fail("watch " + address + ": " + e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -133,7 +133,7 @@ final class Traffic implements AutoCloseable {
   private void fail(String text) {
     if (!closed) {
       failures.add(Instant.now() + " " + text);
-      System.out.println("failed: " + failures.get(failures.size() - 1));
+      System.out.println("failed: " + failures.getLast());
     }
   }
 

@@ -68,7 +68,7 @@ class CompleteFlavorTest {
       String cloud, String version, String path, String tag) {
     List<ObjectNode> objects = generate(cloud, "none");
 
-    assertThat(render(findCharts(objects).get(0), objects, version).at(path).asText())
+    assertThat(render(findCharts(objects).getFirst(), objects, version).at(path).asText())
         .isEqualTo(tag);
   }
 
@@ -112,7 +112,7 @@ class CompleteFlavorTest {
   }
 
   static JsonNode render(JsonNode chart, List<ObjectNode> objects, String version) {
-    ObjectNode variables = Mapper.json().createObjectNode().set("Cluster", objects.get(0));
+    ObjectNode variables = Mapper.json().createObjectNode().set("Cluster", objects.getFirst());
     variables.set(
         "InfraCluster",
         objects.stream()

@@ -105,7 +105,7 @@ class FirstClusterTest {
       if (!cloud.equals("maas")) {
         reader.follow(PAGE, "Grant the permissions");
       }
-      String checked = reader.take(MAKING.get(0));
+      String checked = reader.take(MAKING.getFirst());
       if (cloud.equals("aws")) {
         assertThat(checked).contains("role has the permissions that the add-ons need");
       }
@@ -116,7 +116,7 @@ class FirstClusterTest {
     TestCluster cluster = new TestCluster(stack, "default", "first-" + cloud);
     try (Reader reader = open(cloud)) {
       reader.follow(MAKING.subList(1, MAKING.size()));
-      reader.take(Page.read(PAGE).steps("Validate the cluster").get(0).endingWith(3));
+      reader.take(Page.read(PAGE).steps("Validate the cluster").getFirst().endingWith(3));
       List<String> zones = listZones(cluster.awaitReady(1, 2));
       assertThat(zones).hasSize(List.of("aws", "azure").contains(cloud) ? 2 : 1);
 
@@ -183,14 +183,14 @@ class FirstClusterTest {
     Map<String, String> address = Map.of(EndpointAddresses.VARIABLE, EndpointAddresses.next());
     recipe
         .bundle("complete", List.of(address, Map.of("NETWORK_PLUGIN", "none")))
-        .apply(stack.api(), line -> {});
+        .apply(stack.api(), _ -> {});
     awaitAnswer(cluster, "CNI plugin", "apply -f network-plugin.yaml");
     Commands.clusterctl(
         stack.local().kubeconfig(), 3, "describe cluster -n bare " + cluster.name());
 
     Bundle broken = recipe.bundle("complete", List.of(address));
-    broken.objects().get(broken.objects().size() - 1).withObject("/spec").put("version", "0.0.0");
-    broken.apply(stack.api(), line -> {});
+    broken.objects().getLast().withObject("/spec").put("version", "0.0.0");
+    broken.apply(stack.api(), _ -> {});
     awaitAnswer(
         cluster,
         "The chart cilium cannot be installed",

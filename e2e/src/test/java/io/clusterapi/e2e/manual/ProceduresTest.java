@@ -77,7 +77,7 @@ class ProceduresTest {
     String mistake = reader.type("clusterctl snapshot restore demo --yes --again");
     assertThat(readData(demo)).doesNotContain("newer");
     String last =
-        names(listSnapshots().stream().filter(OperationObjects::isTakenByRestore).toList()).get(0);
+        names(listSnapshots().stream().filter(OperationObjects::isTakenByRestore).toList()).getFirst();
     assertThat(mistake).containsPattern("Restored: .*" + last);
 
     reader.with("LAST_SNAPSHOT", last + " --yes").follow("restore.md", "Roll back a restore");

@@ -169,7 +169,7 @@ final class SimulatedKubectl {
   private List<ObjectNode> readManifests() throws IOException {
     String file = take("-f").orElseThrow(this::unknown);
     String text = file.equals("-") ? call.input() : Files.readString(call.folder().resolve(file));
-    return Bundle.read(text, name -> Optional.empty()).objects();
+    return Bundle.read(text, _ -> Optional.empty()).objects();
   }
 
   private void apply(ObjectNode object) {
@@ -206,7 +206,7 @@ final class SimulatedKubectl {
 
   private void change(ResourceType type, String name, ObjectNode patch, String done) {
     api.patch(type.apiVersion(), type.kind(), NAMESPACE, name, patch)
-        .ifPresentOrElse(changed -> report(type, name, done), () -> missing(type, name));
+        .ifPresentOrElse(_ -> report(type, name, done), () -> missing(type, name));
   }
 
   private void delete() {

@@ -110,7 +110,7 @@ record SimulatedPrograms(Stack stack) {
     if (!String.join("\n", words).matches("-s\n(-H\n.+: .+\n)?http://127\\.0\\.0\\.1:.+")) {
       throw new UnsupportedOperationException("curl " + words);
     }
-    URI asked = URI.create(words.get(words.size() - 1));
+    URI asked = URI.create(words.getLast());
     Component service =
         Component.values().stream()
             .filter(component -> component.defaultPort() == asked.getPort())
@@ -132,7 +132,7 @@ record SimulatedPrograms(Stack stack) {
 
   /** The page's own pause, in virtual time. */
   private static Result sleep(Call call) throws InterruptedException {
-    TimeUnit.SECONDS.sleep(Long.parseLong(call.arguments().get(0)));
+    TimeUnit.SECONDS.sleep(Long.parseLong(call.arguments().getFirst()));
     return new Result(0, "");
   }
 }

@@ -200,7 +200,7 @@ class CompanyLoginTest {
     String manual = Files.readString(Settings.root().resolve("docs/guide/sign-in.md"));
     Map<String, String> settings = new HashMap<>();
     Pattern.compile("--set (capi\\.oidc\\S+)=(\\S+)")
-        .matcher(Page.read("sign-in.md").steps("OpenID Connect").get(1).commands().get(0))
+        .matcher(Page.read("sign-in.md").steps("OpenID Connect").get(1).commands().getFirst())
         .results()
         .forEach(setting -> settings.put(setting.group(1), setting.group(2)));
     settings.replace("capi.oidc.issuer", issuer.issuer());

@@ -44,7 +44,7 @@ final class Keycloak implements AutoCloseable {
             .toList();
     // The server writes into its own directory.
     Commands.run(
-        new ProcessBuilder("cp", "-R", installed.get(installed.size() - 1), folder.toString()));
+        new ProcessBuilder("cp", "-R", installed.getLast(), folder.toString()));
     CertificateAuthority ca = CertificateAuthority.create("company CA", Instant.now());
     CertificateAuthority.Issued issued =
         ca.issue(

@@ -87,10 +87,10 @@ class PageTest {
         Files.readString(Settings.root().resolve("examples/aws-topology.yaml"))
             .replace("description: Type", "pattern: '^[a-z0-9.]+$'\n        description: Type")
             .replace("may override it.", "may override it. " + MARKUP);
-    List<ObjectNode> objects = Bundle.read(example, name -> Optional.empty()).objects();
+    List<ObjectNode> objects = Bundle.read(example, _ -> Optional.empty()).objects();
     clusterClass = new Bundle(objects.stream().skip(1).toList());
     clusterClass.objects().forEach(one -> one.withObject("/metadata").put("namespace", NAMESPACE));
-    clusterClass.apply(stack.api(), line -> {});
+    clusterClass.apply(stack.api(), _ -> {});
   }
 
   @AfterAll
@@ -102,7 +102,7 @@ class PageTest {
     stack.api().delete(CORE, "Cluster", ELSEWHERE, "foreign");
     stack.api().patch(CORE, "Cluster", NAMESPACE, "kiosk", yaml("spec: {paused: false}"));
     stack.api().delete(CORE, "Cluster", NAMESPACE, "kiosk");
-    clusterClass.delete(stack.api(), Duration.ZERO, line -> {});
+    clusterClass.delete(stack.api(), Duration.ZERO, _ -> {});
     new ClassCluster(stack, cluster).awaitNothingLeft();
   }
 
@@ -218,7 +218,7 @@ class PageTest {
   @Order(7)
   void aBrokenMachineIsNamedAndItsReplacementIsExplained()
       throws IOException, InterruptedException {
-    ObjectNode machine = cluster.workerMachines().get(0);
+    ObjectNode machine = cluster.workerMachines().getFirst();
     brokenMachine = machine.at("/metadata/name").asText();
     new SimulatedClouds(stack).stopInstances(REGION, List.of(machine));
     user.sees(".sentence.bad", "Machine " + brokenMachine, "since", "delete the Machine");
@@ -485,7 +485,7 @@ class PageTest {
     Bundle file =
         new Recipe("aws", shop.namespace(), shop.name(), Recipe.KUBERNETES, 1, 1)
             .strictBundle(CompleteFlavor.TOPOLOGY, List.of());
-    new Bundle(file.objects().stream().skip(1).toList()).apply(stack.api(), line -> {});
+    new Bundle(file.objects().stream().skip(1).toList()).apply(stack.api(), _ -> {});
     try {
       user.open("/#/");
       user.click("New cluster");

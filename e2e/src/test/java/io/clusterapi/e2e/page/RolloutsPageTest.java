@@ -59,7 +59,7 @@ class RolloutsPageTest {
 
   @AfterEach
   void stop() throws IOException {
-    try (Stack running = stack;
+    try (Stack _ = stack;
         Browser browser = user) {
       if (browser != null) {
         browser.capture("rollouts-end");
@@ -94,10 +94,10 @@ class RolloutsPageTest {
     TestCluster lab = new TestCluster(stack, NAMESPACE, "lab").apply(1, 1);
     List<ObjectNode> example = read("examples/aws-topology.yaml");
     example.stream().skip(1).forEach(stack.api()::apply);
-    workerTemplate = example.get(example.size() - 1);
+    workerTemplate = example.getLast();
     RINGS.forEach(
         (name, ring) -> {
-          ObjectNode cluster = example.get(0).deepCopy();
+          ObjectNode cluster = example.getFirst().deepCopy();
           cluster
               .withObject("/metadata")
               .put("name", name)
@@ -283,7 +283,7 @@ class RolloutsPageTest {
 
   private static List<ObjectNode> read(String path) throws IOException {
     List<ObjectNode> objects =
-        Bundle.read(Files.readString(Settings.root().resolve(path)), name -> Optional.empty())
+        Bundle.read(Files.readString(Settings.root().resolve(path)), _ -> Optional.empty())
             .objects();
     objects.forEach(one -> one.withObject("/metadata").put("namespace", NAMESPACE));
     return objects;

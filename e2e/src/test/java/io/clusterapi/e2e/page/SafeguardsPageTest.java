@@ -177,7 +177,7 @@ class SafeguardsPageTest {
             OperationObjects.API_VERSION,
             "DeletionRequest",
             NAMESPACE,
-            list("DeletionRequest").get(0).at("/metadata/name").asText(),
+            list("DeletionRequest").getFirst().at("/metadata/name").asText(),
             yaml("metadata: {annotations: {%s: null}}".formatted(Orders.HELD)));
     user.sees(PENDING, "will be deleted at");
     assertThat(statuses()).isEqualTo(before);
@@ -244,7 +244,7 @@ class SafeguardsPageTest {
         0,
         "snapshot decrypt %s --keys %s -o %s"
             .formatted(
-                findFiles(status.path("id").asText() + ".db").get(0),
+                findFiles(status.path("id").asText() + ".db").getFirst(),
                 folder.resolve("keys"),
                 plain));
     assertThat(plain).hasDigest("SHA-256", status.path("sha256").asText());

@@ -4,16 +4,16 @@ import java.util.function.BiFunction;
 
 /** The things that a user does to a cluster. */
 enum Action {
-  SCALE(0, (site, name) -> ClusterErrands.scale(site)),
-  UPGRADE(1, (site, name) -> ClusterErrands.upgrade(site)),
+  SCALE(0, (site, _) -> ClusterErrands.scale(site)),
+  UPGRADE(1, (site, _) -> ClusterErrands.upgrade(site)),
   ROTATE(3, OrderErrand::rotate),
   RESTORE(2, OrderErrand::restore),
-  REMEDIATE(0, (site, name) -> ClusterErrands.remediate(site)),
-  MOVE(0, (site, name) -> new MoveErrand(site)),
+  REMEDIATE(0, (site, _) -> ClusterErrands.remediate(site)),
+  MOVE(0, (site, _) -> new MoveErrand(site)),
   RESTORE_PLANE(0, PlaneErrand::new),
-  DELETE(1, (site, name) -> ClusterErrands.delete(site)),
-  AGE(1, (site, name) -> new AgeErrand(site)),
-  FAIL_CHECK(0, (site, name) -> new CheckErrand(site));
+  DELETE(1, (site, _) -> ClusterErrands.delete(site)),
+  AGE(1, (site, _) -> new AgeErrand(site)),
+  FAIL_CHECK(0, (site, _) -> new CheckErrand(site));
 
   /** How often it may end each Machine. A restore may make a rotation repeat its phase. */
   final int rounds;

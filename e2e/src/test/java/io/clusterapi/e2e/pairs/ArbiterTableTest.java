@@ -88,7 +88,7 @@ class ArbiterTableTest {
       List<String> row = rows.get(activity.ordinal() + 1);
       assertThat(row).startsWith(activity.name());
       for (Obstacle obstacle : Obstacle.values()) {
-        String acting = row.get(rows.get(0).indexOf(obstacle.name())).replace("-", "");
+        String acting = row.get(rows.getFirst().indexOf(obstacle.name())).replace("-", "");
         assertThat(Arbiter.findStop(activity, Set.of(obstacle)).isPresent())
             .as("%s stops %s", obstacle, activity)
             .isEqualTo(acting.isEmpty());
@@ -206,11 +206,11 @@ class ArbiterTableTest {
       case Restore -> restore("later");
       case Repair -> {
         // No health check replaces a lone control-plane Machine.
-        site.api().delete(CORE, "Machine", NAMESPACE, machines(Owner.C).get(0));
+        site.api().delete(CORE, "Machine", NAMESPACE, machines(Owner.C).getFirst());
         Stream.of(Owner.D, Owner.P)
             .forEach(
                 owner ->
-                    annotate(machines(owner).get(0), "cluster.x-k8s.io/remediate-machine", "''"));
+                    annotate(machines(owner).getFirst(), "cluster.x-k8s.io/remediate-machine", "''"));
       }
       case Rotation -> site.order("CredentialRotation", "keys", "targets: [ClusterCA]");
       case Upgrade -> {

@@ -35,7 +35,7 @@ final class BrokenEdit implements Action.Errand {
   BrokenEdit(Site site) {
     this.site = site;
     this.kind = site.shape.ofClass() ? "KubeadmControlPlaneTemplate" : "KubeadmControlPlane";
-    ObjectNode stored = site.api().list(CONTROL_PLANE, kind, NAMESPACE).items().get(0);
+    ObjectNode stored = site.api().list(CONTROL_PLANE, kind, NAMESPACE).items().getFirst();
     this.working = (ObjectNode) stored.path("spec").findValue("kubeadmConfigSpec");
     assertThat(working.toString()).contains(RIGHT);
     declare("broken", working.toString().replace(RIGHT, TYPO));

@@ -121,7 +121,7 @@ final class OrderErrand implements Action.Errand {
           site.api()
               .list(CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE)
               .items()
-              .get(0)
+              .getFirst()
               .at("/metadata/annotations");
       ended =
           kind.equals(RESTORE)

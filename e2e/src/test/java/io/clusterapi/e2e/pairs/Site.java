@@ -104,7 +104,7 @@ final class Site implements AutoCloseable {
   /** An empty plane in the same clouds, with the same folder of snapshots. */
   Stack newPlane() {
     later.add(first.secondPlane());
-    return later.get(later.size() - 1);
+    return later.getLast();
   }
 
   String version() {
@@ -128,7 +128,7 @@ final class Site implements AutoCloseable {
       object.withObject("/metadata").put("namespace", NAMESPACE);
       edit(object);
     }
-    new Bundle(objects).apply(api(), line -> {});
+    new Bundle(objects).apply(api(), _ -> {});
     apply(
         CORE,
         "MachineHealthCheck",

@@ -129,7 +129,7 @@ final class Story {
   }
 
   private String wantedVersion() {
-    return upgradeHeld ? Site.VERSIONS.get(0) : site.version();
+    return upgradeHeld ? Site.VERSIONS.getFirst() : site.version();
   }
 
   private void pass(Duration time) {

@@ -96,21 +96,21 @@ class UndoUpgradeTest {
                             Conditions.message(Conditions.read(plane), "RollingOut")
                                 .contains("napshot")));
     // No object shows when machine-svc has heard of the new version. The time is virtual.
-    await().during(Duration.ofSeconds(5)).until(() -> site.runs(Site.VERSIONS.get(0)));
+    await().during(Duration.ofSeconds(5)).until(() -> site.runs(Site.VERSIONS.getFirst()));
     String worker =
         site.api()
             .list(CORE, "Machine", NAMESPACE, "cluster.x-k8s.io/deployment-name")
             .items()
-            .get(0)
+            .getFirst()
             .at("/metadata/name")
             .asText();
     site.api().delete(CORE, "Machine", NAMESPACE, worker);
-    site.cluster().await("a new worker during the hold", () -> site.runs(Site.VERSIONS.get(0)));
+    site.cluster().await("a new worker during the hold", () -> site.runs(Site.VERSIONS.getFirst()));
 
     site.upgrades++;
     site.workers++;
     site.declare();
-    site.cluster().await("a further worker during the hold", () -> site.runs(Site.VERSIONS.get(0)));
+    site.cluster().await("a further worker during the hold", () -> site.runs(Site.VERSIONS.getFirst()));
     site.schedule("main");
     site.cluster().await("the first upgrade", () -> site.runs(OLD));
   }
@@ -121,15 +121,15 @@ class UndoUpgradeTest {
     List<String> restores = site.api().names(OPERATIONS, "EtcdRestore", NAMESPACE);
     assertThat(restores).hasSize(1);
 
-    site.api().delete(OPERATIONS, "EtcdRestore", NAMESPACE, restores.get(0));
-    await().until(() -> site.find("EtcdRestore", restores.get(0)).isEmpty());
+    site.api().delete(OPERATIONS, "EtcdRestore", NAMESPACE, restores.getFirst());
+    await().until(() -> site.find("EtcdRestore", restores.getFirst()).isEmpty());
     String refusal = clusterctl(site, 1, "upgrade undo shop --yes");
     assertThat(refusal).contains("Nothing has changed");
     assertThat(site.runs(OLD)).isTrue();
 
     String option = refusal.substring(refusal.indexOf("--snapshot")).strip();
     assertThat(clusterctl(site, 0, "upgrade undo shop --dry-run " + option))
-        .contains("will be rolled back to " + Site.VERSIONS.get(0));
+        .contains("will be rolled back to " + Site.VERSIONS.getFirst());
   }
 
   private static void write(ApiClient workload, String name) {

@@ -24,7 +24,7 @@ final class ClusterObserver {
    */
   void keeping(String type, Runnable change) {
     Set<String> lapses = new CopyOnWriteArraySet<>();
-    try (Watch states =
+    try (Watch _ =
         cluster
             .api()
             .watch(

@@ -192,7 +192,7 @@ class ForeignClassTest {
   }
 
   private void changeTemplate() throws Exception {
-    String old = name(listWorkers().get(0));
+    String old = name(listWorkers().getFirst());
     kubectl(
         "patch",
         "toyconfigtemplate/toys",
@@ -217,9 +217,9 @@ class ForeignClassTest {
   }
 
   private void updateInPlace() throws Exception {
-    String worker = name(listWorkers().get(0));
+    String worker = name(listWorkers().getFirst());
     try (TestExtension extension =
-        TestUpdater.covering("colour").on("UpdateMachine", (request, answer) -> {})) {
+        TestUpdater.covering("colour").on("UpdateMachine", (_, _) -> {})) {
       Path config =
           Files.writeString(
               folder.resolve("painter.json"),

@@ -36,7 +36,7 @@ spec:
   private InPlaceDrill() {}
 
   static void run(RealCluster cluster) throws IOException {
-    JsonNode before = cluster.workers().get(0);
+    JsonNode before = cluster.workers().getFirst();
     String node = before.at("/status/nodeRef/name").asText();
     RealCluster.apply(
         cluster.workload(),
@@ -76,14 +76,14 @@ spec:
           () -> cluster.workers().size() > 1 || RealCluster.is(pod(cluster, "witness"), "Ready"));
       assertThat(cluster.workers()).hasSize(1);
       cluster.until(
-          "the update has ended", () -> RealCluster.is(cluster.workers().get(0), "UpToDate"));
+          "the update has ended", () -> RealCluster.is(cluster.workers().getFirst(), "UpToDate"));
     } finally {
       cluster.api().delete(TestUpdater.RUNTIME, "ExtensionConfig", "", "files");
     }
 
     assertSame(
         before,
-        cluster.workers().get(0),
+        cluster.workers().getFirst(),
         "/metadata/uid",
         "/spec/providerID",
         "/status/nodeRef/name");

@@ -75,7 +75,7 @@ final class LargeSnapshotDrill {
             .workload()
             .list("v1", "Pod", "kube-system", "component=etcd")
             .items()
-            .get(0)
+            .getFirst()
             .at("/status/hostIP")
             .asText();
     byte[] noise = new byte[VALUE_BYTES];

@@ -125,7 +125,7 @@ final class ProviderProcess implements AutoCloseable {
 
   void heal() throws Exception {
     while (!cuts.isEmpty()) {
-      DatabaseHost.run("iptables -D " + cuts.remove(0));
+      DatabaseHost.run("iptables -D " + cuts.removeFirst());
     }
   }
 
@@ -163,7 +163,7 @@ final class ProviderProcess implements AutoCloseable {
             .timeout(Duration.ofSeconds(20))
             .build();
     return http.sendAsync(request, BodyHandlers.ofString())
-        .handle((answer, failure) -> answer == null ? "" : answer.body())
+        .handle((answer, _) -> answer == null ? "" : answer.body())
         .join();
   }
 

@@ -55,7 +55,7 @@ class RealAccessTest {
           cluster.state().apiTokens(),
           "\ntoken-of-the-viewer,viewer,1\ntoken-of-a-stranger,stranger,2\n",
           StandardOpenOption.APPEND);
-      String first = RealCluster.name(cluster.controlPlane().get(0));
+      String first = RealCluster.name(cluster.controlPlane().getFirst());
       cluster.patch(RealCluster.CONTROL_PLANE, "KubeadmControlPlane", "demo-control-plane", AUDIT);
       cluster.until(
           "the API server has an audit log",
@@ -89,7 +89,7 @@ class RealAccessTest {
       assertThat(shell.run("! clusterctl get access demo --kubeconfig stranger -n default"))
           .contains("stranger", "cannot create");
       String apiServer =
-          "kube-apiserver-" + cluster.controlPlane().get(0).at("/status/nodeRef/name").asText();
+          "kube-apiserver-" + cluster.controlPlane().getFirst().at("/status/nodeRef/name").asText();
       cluster.fetchKubeconfig();
       assertThat(cluster.readLog("kube-system", apiServer))
           .contains("\"username\":\"capi:viewer\"");

@@ -79,7 +79,7 @@ class RealAddonsTest {
   void aChartBringsTheNetworkIsUpgradedInStagesAndFollowsARestore() throws Exception {
     shell = Shell.in(folder);
     cluster = new RealCluster("real-addons-");
-    try (RealCluster closed = cluster;
+    try (RealCluster _ = cluster;
         OciRegistry registry = new OciRegistry(shell)) {
       for (String version : List.of("1.0.0", "1.1.0", "1.2.0")) {
         registry.push("routes", version, readPlugin());

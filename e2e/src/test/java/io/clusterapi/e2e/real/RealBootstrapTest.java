@@ -230,7 +230,7 @@ class RealBootstrapTest {
     for (String pod : awaitActiveReplicas()) {
       cluster.api().delete("v1", "Pod", SYSTEM, pod);
       // machine-svc copies this label to the Node.
-      String worker = RealCluster.name(cluster.workers().get(0));
+      String worker = RealCluster.name(cluster.workers().getFirst());
       cluster.patch(CORE, "Machine", worker, "metadata: {labels: {%s: %s}}".formatted(AFTER, pod));
       cluster.until(
           "the Node has the label",
@@ -284,8 +284,8 @@ class RealBootstrapTest {
   }
 
   private static void tryOut(String name) {
-    Bundle.read(describeCluster(name), variable -> Optional.empty())
-        .tryOut(cluster.api(), line -> {});
+    Bundle.read(describeCluster(name), _ -> Optional.empty())
+        .tryOut(cluster.api(), _ -> {});
   }
 
   private static String describeCluster(String name) {

@@ -105,8 +105,8 @@ final class RealCluster implements DrillSite, AutoCloseable {
   void followTheOnlyCluster() {
     until(
         "a cluster is available",
-        () -> is(api.list(CORE, "Cluster", NAMESPACE).items().get(0), "Available"));
-    name = api.names(CORE, "Cluster", NAMESPACE).get(0);
+        () -> is(api.list(CORE, "Cluster", NAMESPACE).items().getFirst(), "Available"));
+    name = api.names(CORE, "Cluster", NAMESPACE).getFirst();
     fetchKubeconfig();
   }
 
@@ -274,7 +274,7 @@ final class RealCluster implements DrillSite, AutoCloseable {
   // ---------------------------------------------------------------- objects
 
   static void apply(ApiClient target, String yaml) {
-    Bundle.read(yaml, name -> Optional.empty()).apply(target, System.out::println);
+    Bundle.read(yaml, _ -> Optional.empty()).apply(target, System.out::println);
   }
 
   void patch(String apiVersion, String kind, String name, String yaml) {

@@ -45,7 +45,7 @@ class RealClusterTest {
    * deferred files in the third. Only a new Machine gets the files of the edited template.
    */
   private static void bootWorkerWithDeferredFile(RealCluster cluster) {
-    String old = RealCluster.name(cluster.workers().get(0));
+    String old = RealCluster.name(cluster.workers().getFirst());
     cluster.patch(
         "bootstrap.cluster.x-k8s.io/v1beta2",
         "KubeadmConfigTemplate",

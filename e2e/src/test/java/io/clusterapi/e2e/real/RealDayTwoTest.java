@@ -88,7 +88,7 @@ class RealDayTwoTest {
               "failed +apis +API " + OLD_API + " servicecidrs\\s+Kubernetes v1.37 removes this API")
           .contains(
               "requested it from these API servers: "
-                  + cluster.controlPlane().get(0).at("/status/nodeRef/name").asText());
+                  + cluster.controlPlane().getFirst().at("/status/nodeRef/name").asText());
     } finally {
       cluster.workload().delete("policy/v1", "PodDisruptionBudget", "kube-system", "dns");
     }
@@ -100,7 +100,7 @@ class RealDayTwoTest {
   }
 
   private static void serveOldApi() {
-    String old = RealCluster.name(cluster.controlPlane().get(0));
+    String old = RealCluster.name(cluster.controlPlane().getFirst());
     cluster.patch(
         RealCluster.CONTROL_PLANE,
         "KubeadmControlPlane",

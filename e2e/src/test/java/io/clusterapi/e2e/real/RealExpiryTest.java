@@ -76,7 +76,7 @@ class RealExpiryTest {
             "generate cluster demo -i docker --worker-machine-count 0 --kubernetes-version v1.34.3"));
     cluster.until("the cluster has a kubeconfig", () -> cluster.fetchKubeconfig() != null);
     cluster.awaitReady(1, 0);
-    machine = cluster.controlPlane().get(0);
+    machine = cluster.controlPlane().getFirst();
     cluster.until(
         "the date is read",
         () -> cluster.machine(name(machine)).at("/status/certificatesExpiryDate").isTextual());
@@ -112,7 +112,7 @@ class RealExpiryTest {
   /** A replacement Pod needs the controller manager, the scheduler and the kubelet. */
   private void assertControllersWork() {
     List<String> old = dnsPods().stream().map(RealCluster::name).toList();
-    cluster.workload().delete("v1", "Pod", "kube-system", old.get(0));
+    cluster.workload().delete("v1", "Pod", "kube-system", old.getFirst());
     cluster.until(
         "a new Pod is ready",
         () -> dnsPods().stream().anyMatch(pod -> !old.contains(name(pod)) && is(pod, "Ready")));
@@ -135,7 +135,7 @@ class RealExpiryTest {
 
   private String reason() {
     JsonNode controlPlane =
-        cluster.api().list(CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE).items().get(0);
+        cluster.api().list(CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE).items().getFirst();
     return condition(controlPlane, "CertificatesCurrent").path("reason").asText();
   }
 }

@@ -52,7 +52,7 @@ class RealGuardsTest {
       running.addFolderStore(folder);
       running.write("saved");
       running.clusterctl(0, "snapshot take demo");
-      snapshot = running.api().names(OPERATIONS, "EtcdSnapshot", NAMESPACE).get(0);
+      snapshot = running.api().names(OPERATIONS, "EtcdSnapshot", NAMESPACE).getFirst();
 
       restoreWithoutTemplateOrUnderProtection();
       importACancelledDeletion(exports);
@@ -168,7 +168,7 @@ class RealGuardsTest {
   }
 
   private ObjectNode readRequest() {
-    return cluster.api().list(OPERATIONS, "DeletionRequest", NAMESPACE).items().get(0);
+    return cluster.api().list(OPERATIONS, "DeletionRequest", NAMESPACE).items().getFirst();
   }
 
   private List<String> listHosts() {

@@ -188,7 +188,7 @@ class RealPoolTest {
   private static String controlPlaneAddress(RealCluster cluster) {
     return cluster
         .controlPlane()
-        .get(0)
+        .getFirst()
         .at("/status/addresses")
         .valueStream()
         .filter(address -> address.path("type").asText().equals("InternalIP"))

@@ -397,7 +397,7 @@ class RealRotationTest {
             cluster.readLog(RealCluster.NAMESPACE, RealCluster.name(pod)),
             BinaryOperator.maxBy(Comparator.comparingInt(String::length)));
       }
-    } catch (RuntimeException notNow) {
+    } catch (RuntimeException _) {
       // A Pod has no log until it starts, and the first kubeconfig fails during Switch.
     }
   }

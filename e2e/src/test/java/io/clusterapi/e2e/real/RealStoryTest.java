@@ -71,7 +71,7 @@ class RealStoryTest {
         metadata: {name: keep-hello, namespace: default}
         spec: {minAvailable: 1, selector: {matchLabels: {app: hello}}}
         """);
-    String worker = name(cluster.workers().get(0));
+    String worker = name(cluster.workers().getFirst());
     observer.keeping(
         "ControlPlaneAvailable",
         () -> {
@@ -89,7 +89,7 @@ class RealStoryTest {
         });
     cluster.until(
         "the Pod runs on the next worker",
-        () -> observer.nodesOfHello().equals(List.of(name(cluster.workers().get(0)))));
+        () -> observer.nodesOfHello().equals(List.of(name(cluster.workers().getFirst()))));
   }
 
   @Test
@@ -137,14 +137,14 @@ class RealStoryTest {
   }
 
   private JsonNode brokenInfrastructure() {
-    return condition(cluster.machines("pool=broken").get(0), "InfrastructureReady");
+    return condition(cluster.machines("pool=broken").getFirst(), "InfrastructureReady");
   }
 
   @Test
   @Order(3)
   void aKilledWorkerIsReplaced() {
     checkHealth("workers", "{matchLabels: {cluster.x-k8s.io/deployment-name: demo-md-0}}");
-    JsonNode worker = cluster.workers().get(0);
+    JsonNode worker = cluster.workers().getFirst();
     observer.keeping(
         "ControlPlaneAvailable",
         () -> {
@@ -167,7 +167,7 @@ class RealStoryTest {
         cluster.controlPlane().stream()
             .min(Comparator.comparing(one -> one.at("/metadata/creationTimestamp").asText()))
             .orElseThrow();
-    String worker = name(cluster.workers().get(0));
+    String worker = name(cluster.workers().getFirst());
     observer.keeping(
         "Available",
         () -> {

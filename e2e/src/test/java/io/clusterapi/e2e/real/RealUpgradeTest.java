@@ -71,7 +71,7 @@ class RealUpgradeTest {
             System.out::println)
         .run(ImageBuild.Request.ofThisMachine(SERVICES));
     cluster.runOn(
-        cluster.workers().get(0),
+        cluster.workers().getFirst(),
         "find /opt/capi/images/new -name 'capi-*.tar' | xargs -n 1 ctr --namespace k8s.io images import --no-unpack");
   }
 
@@ -127,7 +127,7 @@ class RealUpgradeTest {
   @Test
   @Order(3)
   void afterARestartOfTheNodeEachServiceStartsOnce() {
-    cluster.restart(cluster.workers().get(0));
+    cluster.restart(cluster.workers().getFirst());
     cluster.until(
         "the services run again",
         () ->

@@ -50,8 +50,8 @@ class RealValidationTest {
     String assign =
         "-n %s patch service load-balancer --subresource status -p 'status: {loadBalancer: {ingress: [{ip: %s}]}}'"
             .formatted(
-                sandboxes().get(0),
-                cluster.nodes().get(0).at("/status/addresses/0/address").asText());
+                sandboxes().getFirst(),
+                cluster.nodes().getFirst().at("/status/addresses/0/address").asText());
     cluster.until("the Service has an address", () -> kubectl(assign).contains("patched"));
 
     assertThat(readRest(command))
@@ -106,7 +106,7 @@ class RealValidationTest {
     Process killed = start(VALIDATE);
     Commands.awaitStep(killed, "Testing a volume");
     killed.destroyForcibly().waitFor();
-    String left = sandboxes().get(0);
+    String left = sandboxes().getFirst();
     kubectl("-n " + left + " patch job expiry -p 'spec: {activeDeadlineSeconds: 62}'");
     cluster.until(
         "its objects have expired",
@@ -123,7 +123,7 @@ class RealValidationTest {
   }
 
   private static String validateWhileDropping(String match) {
-    JsonNode worker = cluster.workers().get(0);
+    JsonNode worker = cluster.workers().getFirst();
     String rule = " PREROUTING -i eth0 -s 10.244.0.0/16 " + match + " -j DROP";
     cluster.runOn(worker, "iptables -t mangle -I" + rule);
     try {
@@ -146,7 +146,7 @@ class RealValidationTest {
 
   private static String kubectl(String arguments) {
     return cluster.runOn(
-        cluster.controlPlane().get(0),
+        cluster.controlPlane().getFirst(),
         "kubectl --kubeconfig /etc/kubernetes/admin.conf " + arguments);
   }
 

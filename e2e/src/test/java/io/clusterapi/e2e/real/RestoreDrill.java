@@ -138,7 +138,7 @@ public final class RestoreDrill {
 
   /** The only control-plane Machine is deleted. Its successor takes over the data. */
   public void deleteTheOnlyMachine() {
-    String only = name(cluster.controlPlane().get(0));
+    String only = name(cluster.controlPlane().getFirst());
     cluster.api().delete(CORE, "Machine", NAMESPACE, only);
 
     cluster.until(only + " is gone", () -> !listControlPlane().contains(only));

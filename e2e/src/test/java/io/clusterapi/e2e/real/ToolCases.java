@@ -63,7 +63,7 @@ record ToolCases(RealApiServer host, Path folder) {
       extension.on("GenerateUpgradePlan", ToolCases::planTwoSteps);
       extension.on(
           "BeforeClusterUpgrade",
-          (request, answer) -> answer.put("retryAfterSeconds", 1).put("message", "no backup yet"));
+          (_, answer) -> answer.put("retryAfterSeconds", 1).put("message", "no backup yet"));
       register(extension);
       host.ok(
           "wait",
@@ -84,7 +84,7 @@ record ToolCases(RealApiServer host, Path folder) {
                       "the extension on-beforeclusterupgrade.gate is blocking the Cluster: no backup yet"));
       assertThat(read("kubeadmcontrolplanes", ".items[*].spec.version")).isEqualTo("v1.34.6");
 
-      extension.on("BeforeClusterUpgrade", (request, answer) -> {});
+      extension.on("BeforeClusterUpgrade", (_, _) -> {});
 
       eventually(
           () ->

@@ -115,7 +115,7 @@ final class ToyBootstrap {
 
   private String hashAuthority(String cluster) throws Exception {
     byte[] key =
-        Pem.certificates(read(cluster + "-ca", "tls.crt")).get(0).getPublicKey().getEncoded();
+        Pem.certificates(read(cluster + "-ca", "tls.crt")).getFirst().getPublicKey().getEncoded();
     return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));
   }
 

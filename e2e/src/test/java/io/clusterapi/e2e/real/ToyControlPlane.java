@@ -41,7 +41,7 @@ final class ToyControlPlane {
   ToyControlPlane(ToyProvider provider) {
     this.provider = provider;
     provider.control(API_VERSION, "ToyControlPlane", this::reconcile);
-    provider.control(ToyInfrastructure.API_VERSION, "ToyMachineTemplate", template -> {});
+    provider.control(ToyInfrastructure.API_VERSION, "ToyMachineTemplate", _ -> {});
   }
 
   private void reconcile(JsonNode plane) throws Exception {

@@ -173,9 +173,9 @@ final class PatroniCluster implements AutoCloseable {
       return http.send(request(member, check).build(), HttpResponse.BodyHandlers.discarding())
               .statusCode()
           == 200;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }
@@ -193,14 +193,14 @@ final class PatroniCluster implements AutoCloseable {
     member.patroni().kill();
     Path pidFile = member.patroni().logFile().resolveSibling("data/postmaster.pid");
     try {
-      ProcessHandle.of(Long.parseLong(Files.readAllLines(pidFile).get(0)))
+      ProcessHandle.of(Long.parseLong(Files.readAllLines(pidFile).getFirst()))
           .ifPresent(
               server -> {
                 List<ProcessHandle> children = server.descendants().toList();
                 server.destroyForcibly();
                 children.forEach(ProcessHandle::destroyForcibly);
               });
-    } catch (IOException neverStarted) {
+    } catch (IOException _) {
       // There is no server to end.
     }
   }

@@ -104,7 +104,7 @@ class PatroniTest {
   }
 
   private Optional<String> preflightWarning() {
-    return new ConnectionChecks(stack.local().options(), outage -> {}).findReplicationWarning();
+    return new ConnectionChecks(stack.local().options(), _ -> {}).findReplicationWarning();
   }
 
   private Stack startStack(int database) {

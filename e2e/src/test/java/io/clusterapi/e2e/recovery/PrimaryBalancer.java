@@ -43,7 +43,7 @@ final class PrimaryBalancer implements AutoCloseable {
               socket.pipeTo(server);
               server.pipeTo(socket);
             })
-        .onFailure(none -> socket.close());
+        .onFailure(_ -> socket.close());
   }
 
   @Override

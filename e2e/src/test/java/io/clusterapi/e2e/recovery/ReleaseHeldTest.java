@@ -100,7 +100,7 @@ class ReleaseHeldTest {
         ClassCluster.workers(topology.put("version", version)).put("replicas", workers);
       }
     }
-    new Bundle(objects).apply(plane.api(), line -> {});
+    new Bundle(objects).apply(plane.api(), _ -> {});
   }
 
   private List<String> instances(String name) {

@@ -22,7 +22,7 @@ final class ServicePages {
           .http()
           .get("http://127.0.0.1:%d/q/%s".formatted(stack.local().port(service), page))
           .text();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

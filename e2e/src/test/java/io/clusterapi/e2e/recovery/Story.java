@@ -53,7 +53,7 @@ final class Story {
     if (disaster.saved() < 0) {
       save();
     }
-    first.plane().log().listen(record -> records.release());
+    first.plane().log().listen(_ -> records.release());
     begin();
     if (disaster.saved() >= 0) {
       awaitRecords(disaster.saved());

@@ -43,7 +43,7 @@ public final class Supervisor implements AutoCloseable {
           }
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

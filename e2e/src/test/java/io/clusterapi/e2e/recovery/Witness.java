@@ -34,7 +34,7 @@ final class Witness {
     clouds
         .plane()
         .bean(Component.MACHINE, Commits.class)
-        .onCommit((entries, origin) -> entries.forEach(this::follow));
+        .onCommit((entries, _) -> entries.forEach(this::follow));
   }
 
   private void follow(JournalEntry entry) {

@@ -244,7 +244,7 @@ class MessagesTest {
 
   /** A sentence may also speak of the program itself: "this clusterctl is of another build". */
   private static boolean isCommand(NamedCommand command) {
-    String first = command.words().get(0);
+    String first = command.words().getFirst();
     return command.announced()
         || first.startsWith("-")
         || (command.program().equals("kubectl")
@@ -262,11 +262,11 @@ class MessagesTest {
     }
     CommandSpec spec = programOf(command);
     List<String> rest = command.words();
-    while (!rest.isEmpty() && spec.subcommands().containsKey(rest.get(0))) {
-      spec = spec.subcommands().get(rest.get(0)).getCommandSpec();
+    while (!rest.isEmpty() && spec.subcommands().containsKey(rest.getFirst())) {
+      spec = spec.subcommands().get(rest.getFirst()).getCommandSpec();
       rest = rest.subList(1, rest.size());
     }
-    String next = rest.isEmpty() ? "" : rest.get(0);
+    String next = rest.isEmpty() ? "" : rest.getFirst();
     if (!spec.subcommands().isEmpty() && command.announced() && next.matches("[a-z][a-z-]*")) {
       return Optional.of("no command " + next);
     }

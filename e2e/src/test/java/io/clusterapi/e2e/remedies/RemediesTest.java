@@ -54,8 +54,8 @@ class RemediesTest {
     demo.awaitReady(1, 1);
     Bundle.read(
             RestoreDrill.FOLDER_STORE.replace("namespace: default", "namespace: " + NAMESPACE),
-            name -> Optional.empty())
-        .apply(stack.api(), line -> {});
+            _ -> Optional.empty())
+        .apply(stack.api(), _ -> {});
     clusterctl(0, "snapshot take" + DEMO);
   }
 
@@ -106,7 +106,7 @@ class RemediesTest {
 
     String refusal = catchThrowable(kept::delete).getMessage();
     annotate("Cluster", "kept", find("remove its annotation (\\S+)", refusal).group(1), null);
-    String machine = kept.controlPlaneMachines().get(0).at("/metadata/name").asText();
+    String machine = kept.controlPlaneMachines().getFirst().at("/metadata/name").asText();
     annotate("Machine", machine, HOOK, "held");
     kept.delete();
     kept.await("its deletion", () -> availability(kept).contains("Deleting"));
@@ -124,7 +124,7 @@ class RemediesTest {
     ApiClient workload =
         ApiClient.of(Files.writeString(folder.resolve("kubeconfig"), lost.kubeconfig()));
     try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
-      new SimulatedSite(stack, clouds, lost, workload).destroy(lost.controlPlaneMachines().get(0));
+      new SimulatedSite(stack, clouds, lost, workload).destroy(lost.controlPlaneMachines().getFirst());
     }
     lost.await("a remedy", () -> availability(lost).contains("clusterctl "));
 
@@ -192,7 +192,7 @@ class RemediesTest {
   private static NamedCommand commandOf(String message) {
     List<NamedCommand> named = NamedCommand.in(message);
     assertThat(named).as("commands in: %s", message).isNotEmpty();
-    return named.get(named.size() - 1);
+    return named.getLast();
   }
 
   private static String clusterctl(int exitCode, String line) {

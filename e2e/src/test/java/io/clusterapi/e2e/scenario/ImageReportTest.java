@@ -180,7 +180,7 @@ class ImageReportTest {
           }
         }
       }
-      bundle.apply(stack.api(), line -> {});
+      bundle.apply(stack.api(), _ -> {});
       cluster(name).awaitReady(1, 0);
     }
 
@@ -193,7 +193,7 @@ class ImageReportTest {
 
   private void create(List<String> names) throws InterruptedException {
     names.forEach(
-        name -> OwnImages.bundle(name, name.endsWith("mp"), 1).apply(stack.api(), line -> {}));
+        name -> OwnImages.bundle(name, name.endsWith("mp"), 1).apply(stack.api(), _ -> {}));
     for (String name : names) {
       cluster(name).awaitReady(1, 1);
     }

@@ -57,7 +57,7 @@ class OutdatedClusterTest {
 
   private void loseAndReplaceTheImage(OwnImages images) throws Exception {
     images.publish(0, Map.of());
-    OwnImages.bundle(NAME, false, 1).apply(stack.api(), line -> {});
+    OwnImages.bundle(NAME, false, 1).apply(stack.api(), _ -> {});
     cluster.awaitReady(1, 1);
     awaitUrgency("Current");
     assertThat(served().at("/outdated/clusters/0/checks/endOfLife/time").asText())
@@ -79,7 +79,7 @@ class OutdatedClusterTest {
     images.publish(1, Map.of());
     Simulation.current().scheduler().jump(ImageCatalog.REFRESH);
     awaitUrgency("Current");
-    String worker = cluster.workerMachines().get(0).at("/metadata/name").asText();
+    String worker = cluster.workerMachines().getFirst().at("/metadata/name").asText();
     stack.api().delete(TestCluster.CORE, "Machine", NAMESPACE, worker);
     cluster.await("a new worker", () -> images.boots(NAME).size() == 3);
     cluster.awaitReady(1, 1);

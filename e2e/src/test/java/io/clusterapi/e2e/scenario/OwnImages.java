@@ -110,7 +110,7 @@ final class OwnImages {
             cluster)
         .flatMap(object -> ImageReport.of(annotations(object)))
         .filter(report -> report.lookups().size() == 1)
-        .map(report -> report.lookups().get(0));
+        .map(report -> report.lookups().getFirst());
   }
 
   static Map<String, String> annotations(JsonNode object) {

@@ -168,7 +168,7 @@ class PatchedYearTest {
         bundle.objects().stream()
             .filter(object -> object.path("kind").asText().equals("Cluster"))
             .forEach(cluster -> cluster.withObject("/metadata/labels").put("ring", stage.name));
-        bundle.apply(stack.api(), line -> {});
+        bundle.apply(stack.api(), _ -> {});
       }
     }
     for (String name : allClusters()) {
@@ -236,7 +236,7 @@ class PatchedYearTest {
     if (result.startsWith("False") && images.running(name).contains(BROKEN)) {
       failures.put(name, result);
       List<Boot> boots = images.boots(name);
-      Instant lastBoot = boots.get(boots.size() - 1).created();
+      Instant lastBoot = boots.getLast().created();
       if (published.size() == BROKEN + 1) {
         return lastBoot.plusSeconds(180).isAfter(Instant.now());
       }
@@ -249,7 +249,7 @@ class PatchedYearTest {
   }
 
   private void judge() {
-    List<String> canaries = STAGES.get(0).clusters;
+    List<String> canaries = STAGES.getFirst().clusters;
     assertThat(failures.keySet()).isNotEmpty().isSubsetOf(canaries);
     assertThat(failures.values()).allMatch(result -> result.contains("DaemonSet default/ingress"));
     Instant healed =

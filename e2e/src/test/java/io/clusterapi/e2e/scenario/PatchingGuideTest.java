@@ -50,7 +50,7 @@ class PatchingGuideTest {
       images = new OwnImages(stack);
       images.publish(0, Map.of());
       for (String name : List.of(CANARY, SHOP)) {
-        OwnImages.bundle(name, false, 1).apply(stack.api(), line -> {});
+        OwnImages.bundle(name, false, 1).apply(stack.api(), _ -> {});
       }
       for (String name : List.of(CANARY, SHOP)) {
         String kubeconfig = cluster(name).awaitReady(1, 1).kubeconfig();

@@ -116,9 +116,9 @@ class RestartTest {
     Log log = stack.plane().log();
     awaitConsumers();
     Set<String> views = findViews();
-    Map<String, ConsumerRecord<String, byte[]>> newest = findRecords((first, last) -> last);
+    Map<String, ConsumerRecord<String, byte[]>> newest = findRecords((_, last) -> last);
 
-    findRecords((first, last) -> first)
+    findRecords((first, _) -> first)
         .values()
         .forEach(late -> log.append(late.topic(), late.key(), late.value(), late.headers()));
 
@@ -129,7 +129,7 @@ class RestartTest {
         .pollInterval(Duration.ofSeconds(10))
         .untilAsserted(
             () ->
-                findRecords((first, last) -> last)
+                findRecords((_, last) -> last)
                     .forEach(
                         (key, last) -> {
                           assertThat(last.value() == null)

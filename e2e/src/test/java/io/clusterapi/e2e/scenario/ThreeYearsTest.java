@@ -153,8 +153,8 @@ class ThreeYearsTest {
     new SimulatedClouds(stack).fillEtcd(NAME, Map.of("live", 1));
     patch(CORE, "Cluster", NAME, object("/metadata/labels", "tier", "prod"));
     String key = Base64.getEncoder().encodeToString(new byte[32]);
-    Bundle.read(SAFEGUARDS.formatted(key, WEEKS_KEPT), name -> Optional.empty())
-        .apply(stack.api(), line -> {});
+    Bundle.read(SAFEGUARDS.formatted(key, WEEKS_KEPT), _ -> Optional.empty())
+        .apply(stack.api(), _ -> {});
     awaitSnapshotSince(Simulation.BEGINNING);
   }
 
@@ -234,12 +234,12 @@ class ThreeYearsTest {
         "one control-plane Machine whose certificates outlast " + limit,
         () -> {
           List<ObjectNode> machines = cluster().controlPlaneMachines();
-          JsonNode end = machines.get(0).at("/status/certificatesExpiryDate");
+          JsonNode end = machines.getFirst().at("/status/certificatesExpiryDate");
           return machines.size() == 1 && end.isTextual() && instant(end).isAfter(limit);
         });
     cluster().awaitReady(1, 1);
-    checkWarning(cluster().controlPlaneMachines().get(0));
-    boolean replaced = controlPlaneMachines.add(name(cluster().controlPlaneMachines().get(0)));
+    checkWarning(cluster().controlPlaneMachines().getFirst());
+    boolean replaced = controlPlaneMachines.add(name(cluster().controlPlaneMachines().getFirst()));
     boolean renewed = kubeconfigs.add(cluster().kubeconfig());
     if (replaced || renewed || week % 13 == 0) {
       try (KubernetesClient client = WorkloadCluster.client(cluster())) {

@@ -50,7 +50,7 @@ final class ConfigMapWriter implements AutoCloseable {
         times.add(System.nanoTime());
         acknowledged.add(name);
       }
-    } catch (Failure outage) {
+    } catch (Failure _) {
       failures.incrementAndGet();
     }
   }

@@ -99,7 +99,7 @@ class HighAvailabilityTest {
         .contains("capi.postgres.username", "capi.kafka.username", "Nothing was changed");
     List<Step> steps = Page.read(PAGE).steps("Move the data");
     root.write(SETTINGS, external + "capi.local.kafka.external-address=capi.example.com:9093\n");
-    assertThat(root.fail(steps.get(1).commands().get(0)))
+    assertThat(root.fail(steps.get(1).commands().getFirst()))
         .contains("only to the embedded Kafka broker");
     root.write(SETTINGS, external);
     assertThat(root.fail("capi install"))

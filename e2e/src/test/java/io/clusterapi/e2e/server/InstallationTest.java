@@ -51,10 +51,10 @@ class InstallationTest {
     List<Step> steps = Page.read(PAGE).steps("Install");
     assertThat(steps).flatMap(Step::commands).hasSizeLessThanOrEqualTo(3);
     try (Reader reader = admin.reader()) {
-      reader.take(steps.get(0));
+      reader.take(steps.getFirst());
       assertThatChecksChangeNothing();
       reader.follow(steps.subList(1, steps.size()));
-      reader.take(Page.read(PAGE).steps("Connect from another host").get(0));
+      reader.take(Page.read(PAGE).steps("Connect from another host").getFirst());
     }
     SITE.client().write("capi.kubeconfig", admin.read("capi.kubeconfig"));
   }
@@ -277,7 +277,7 @@ class InstallationTest {
     List<Step> realClouds = Page.read(PAGE).steps("Use real clouds");
     SITE.client().run(KUBECTL + "create configmap kept");
     try (Reader reader = admin.reader()) {
-      reader.take(realClouds.get(0));
+      reader.take(realClouds.getFirst());
       reader.follow(PAGE, "Uninstall");
       assertThat(root.run("find /etc/systemd /opt -name 'capi*'; ps -o args= -u capi || true"))
           .isEmpty();

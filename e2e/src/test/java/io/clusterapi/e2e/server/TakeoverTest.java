@@ -84,7 +84,7 @@ class TakeoverTest {
       List<Step> steps = Page.read("upgrade-installation.md").steps("Take over a state directory");
       // The stored stack is already stopped.
       reader.follow(steps.subList(1, steps.size()));
-      assertThat(reader.take(steps.get(steps.size() - 1))).contains("up to date");
+      assertThat(reader.take(steps.getLast())).contains("up to date");
     }
 
     Login root = server.root();

@@ -61,13 +61,13 @@ class RecoveryTest {
   private static boolean answers(SimulatedSite site) {
     try {
       return !site.workload().names("v1", "Namespace", "").isEmpty();
-    } catch (RuntimeException silent) {
+    } catch (RuntimeException _) {
       return false;
     }
   }
 
   private static void addStore(Stack plane) {
-    Bundle.read(RestoreDrill.FOLDER_STORE, name -> Optional.empty()).apply(plane.api(), line -> {});
+    Bundle.read(RestoreDrill.FOLDER_STORE, _ -> Optional.empty()).apply(plane.api(), _ -> {});
   }
 
   private static void copyStore(Stack from, Stack to) throws IOException {
@@ -85,7 +85,7 @@ class RecoveryTest {
       throws InterruptedException {
     new Recipe("aws", NAMESPACE, NAME, Recipe.KUBERNETES, 1, 1)
         .bundle(List.of(Map.of("AWS_REGION", region)))
-        .apply(plane.api(), line -> {});
+        .apply(plane.api(), _ -> {});
     new TestCluster(plane, NAMESPACE, NAME).awaitReady(1, 1);
     return connect(plane, clouds);
   }

@@ -40,13 +40,13 @@ class RestoreSafetyTest {
   @BeforeAll
   static void addStore(Stack started) {
     stack = started;
-    Bundle.read(RestoreDrill.FOLDER_STORE, name -> Optional.empty()).apply(stack.api(), line -> {});
+    Bundle.read(RestoreDrill.FOLDER_STORE, _ -> Optional.empty()).apply(stack.api(), _ -> {});
   }
 
   @Test
   void aHealthyControlPlaneStaysUntilNothingStandsInTheWayAndItsStateIsSaved() throws Exception {
     TestCluster cluster = createWithSnapshot("well");
-    String machine = nameOf(cluster.controlPlaneMachines().get(0));
+    String machine = nameOf(cluster.controlPlaneMachines().getFirst());
 
     new RawApi(stack.local()).forceDelete(TEMPLATE, NAMESPACE, "well-control-plane");
     assertThat(restore(cluster, 1, ""))
@@ -67,7 +67,7 @@ class RestoreSafetyTest {
       protect(cluster, "true");
       assertThat(restore(cluster, 1, " --waive cloud")).contains(Protection.ANNOTATION);
       protect(cluster, null);
-      JsonNode kept = cluster.controlPlaneMachines().get(0);
+      JsonNode kept = cluster.controlPlaneMachines().getFirst();
       assertThat(nameOf(kept)).isEqualTo(machine);
       assertThat(kept.path("metadata").has("deletionTimestamp")).isFalse();
 
@@ -90,7 +90,7 @@ class RestoreSafetyTest {
 
     try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
       new SimulatedSite(stack, clouds, cluster, workload)
-          .destroy(cluster.controlPlaneMachines().get(0));
+          .destroy(cluster.controlPlaneMachines().getFirst());
       cluster.await(
           "a Machine without its host",
           () -> cluster.controlPlaneMachines().toString().contains("InstanceTerminated"));
@@ -167,7 +167,7 @@ class RestoreSafetyTest {
   private static JsonNode newestRestore(TestCluster cluster) {
     return stack.api().list(OPERATIONS, "EtcdRestore", NAMESPACE).items().stream()
         .filter(restore -> nameOf(restore).startsWith(cluster.name()))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .orElseThrow();
   }
 
@@ -185,8 +185,8 @@ class RestoreSafetyTest {
                   %s
             """
                 .formatted(AWS, TEMPLATE, name, fields),
-            variable -> Optional.empty())
-        .apply(stack.api(), line -> {});
+            _ -> Optional.empty())
+        .apply(stack.api(), _ -> {});
   }
 
   private static void protect(TestCluster cluster, String value) {

@@ -30,8 +30,8 @@ class RestoreTest {
   @Test
   void aSimulatedClusterPassesTheDrillsOfARealOne(Stack stack, @TempDir Path folder)
       throws Exception {
-    Bundle store = Bundle.read(RestoreDrill.FOLDER_STORE, name -> Optional.empty());
-    store.apply(stack.api(), line -> {});
+    Bundle store = Bundle.read(RestoreDrill.FOLDER_STORE, _ -> Optional.empty());
+    store.apply(stack.api(), _ -> {});
     TestCluster cluster = new TestCluster(stack, NAMESPACE, "drill").apply(1, 1).awaitReady(1, 1);
     ApiClient workload =
         ApiClient.of(Files.writeString(folder.resolve("kubeconfig"), cluster.kubeconfig()));
@@ -55,7 +55,7 @@ class RestoreTest {
           .names(OPERATIONS, kind, NAMESPACE)
           .forEach(name -> stack.api().delete(OPERATIONS, kind, NAMESPACE, name));
     }
-    store.delete(stack.api(), Duration.ZERO, line -> {});
+    store.delete(stack.api(), Duration.ZERO, _ -> {});
   }
 
   private static void assertTheLedgerHasTheMembersOfTheMachines(Stack stack, TestCluster cluster) {

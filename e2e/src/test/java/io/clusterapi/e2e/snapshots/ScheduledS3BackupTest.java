@@ -57,8 +57,8 @@ class ScheduledS3BackupTest {
 
         List<Replica> writers = findWriters(lost);
         assertThat(writers).hasSize(1);
-        old.kill(writers.get(0));
-        lost.local().startReplica(writers.get(0));
+        old.kill(writers.getFirst());
+        lost.local().startReplica(writers.getFirst());
         BackupStatus second = old.awaitNextBackup();
         assertThat(second.takenAt()).isAfterOrEqualTo(first.takenAt().plusSeconds(60));
         for (int call = 0; call < 4; call++) {

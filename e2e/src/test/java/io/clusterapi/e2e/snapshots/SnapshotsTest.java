@@ -280,7 +280,7 @@ class SnapshotsTest {
                 .get(CONTROL_PLANE, "KubeadmControlPlane", "ann", "shop-control-plane")
                 .toString()
                 .contains("SnapshotVerified"));
-    JsonNode first = scheduled().get(0).path("status");
+    JsonNode first = scheduled().getFirst().path("status");
     String labels = "{cluster_name=\"shop\",cluster_namespace=\"ann\"";
     try (InputStream metrics =
         stack.local().address(Component.CONTROL_PLANE).resolve("/q/metrics").toURL().openStream()) {
@@ -307,7 +307,7 @@ class SnapshotsTest {
             shop.machines().stream()
                 .allMatch(machine -> machine.at("/spec/version").asText().equals("v1.35.4")));
     shop.awaitReady(1, 0).await("one snapshot", () -> scheduled().size() == 1);
-    JsonNode second = scheduled().get(0).path("status");
+    JsonNode second = scheduled().getFirst().path("status");
     assertThat(second.path("kubernetesVersion")).isEqualTo(first.path("kubernetesVersion"));
     assertThat(s3.objects())
         .contains(second.path("id").asText())

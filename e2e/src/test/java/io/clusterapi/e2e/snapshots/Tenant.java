@@ -39,7 +39,7 @@ record Tenant(ApiClient api, String namespace) {
   }
 
   void apply(String yaml) {
-    Bundle.read(yaml, name -> Optional.empty()).apply(api, line -> {});
+    Bundle.read(yaml, _ -> Optional.empty()).apply(api, _ -> {});
   }
 
   /**

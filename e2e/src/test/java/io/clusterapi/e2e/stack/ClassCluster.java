@@ -136,7 +136,7 @@ public record ClassCluster(Stack stack, TestCluster cluster) {
   public ObjectNode only(String kind) {
     List<ObjectNode> all = all(kind);
     assertThat(all).as(kind).hasSize(1);
-    return all.get(0);
+    return all.getFirst();
   }
 
   /** Runs {@code clusterctl alpha topology plan} on the manifests. */

@@ -29,7 +29,7 @@ public final class Commands {
       Process process = program.redirectErrorStream(true).start();
       String output = new String(process.getInputStream().readAllBytes(), UTF_8);
       assertThat(process.onExit().join().exitValue())
-          .as("%s printed: %s", program.command().get(0), output)
+          .as("%s printed: %s", program.command().getFirst(), output)
           .isZero();
       return output;
     } catch (IOException e) {

@@ -86,9 +86,9 @@ final class DeclaredStateInvariant {
             .allMatch(one -> one == Component.SIMULATOR || stack.local().isAlive(one));
     try {
       return running ? reading.get() : List.of();
-    } catch (Failure | IOException outage) {
+    } catch (Failure | IOException _) {
       return List.of();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return List.of();
     }

@@ -75,7 +75,7 @@ public final class EventTap implements AutoCloseable {
     Map<String, List<PartitionInfo>> topics;
     try {
       topics = consumer.listTopics(Duration.ofSeconds(2));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return; // the broker is away, which some tests want; asked again with the next poll
     }
     List<TopicPartition> fresh = new ArrayList<>();
@@ -123,7 +123,7 @@ public final class EventTap implements AutoCloseable {
     ended.set(true);
     try {
       thread.join(Duration.ofSeconds(10).toMillis());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -36,7 +36,7 @@ public final class MachineLives {
       if (record.value() == null) {
         lives.computeIfPresent(
             key.name(),
-            (name, life) ->
+            (_, life) ->
                 life.gone() == null
                     ? new Life(life.created(), Instant.ofEpochMilli(record.timestamp() + 1))
                     : life);

@@ -105,7 +105,7 @@ final class ObjectHistory {
   }
 
   State latest() {
-    return steps.get(steps.size() - 1).state();
+    return steps.getLast().state();
   }
 
   /** The states until a time, oldest first. */
@@ -115,7 +115,7 @@ final class ObjectHistory {
 
   /** Empty before its creation. */
   Optional<State> at(Instant time) {
-    return until(time).stream().reduce((earlier, later) -> later);
+    return until(time).stream().reduce((_, later) -> later);
   }
 
   /** Since when a fact has held without a break. Empty if it does not hold at that time. */

@@ -76,10 +76,10 @@ final class PreviewInvariant {
           name, plan.at("/destroys/cloud").size(), complete);
       return Optional.of(
               new PreviewComparison(before, plan.at("/destroys/cloud").findValuesAsText("id")))
-          .filter(comparison -> complete && plan.has("destroys"))
+          .filter(_ -> complete && plan.has("destroys"))
           .map(
               comparison -> new PreviewInvariant(stack, namespace + "/" + name, comparison, alone));
-    } catch (Failure | StartException | JsonProcessingException outage) {
+    } catch (Failure | StartException | JsonProcessingException _) {
       return Optional.empty();
     }
   }

@@ -54,7 +54,7 @@ final class PromiseInvariant implements WaitSource {
   PromiseInvariant(Plane plane, Scheduler scheduler) {
     this.plane = plane;
     this.scheduler = scheduler;
-    plane.onCommit((entries, origin) -> entries.forEach(this::follow));
+    plane.onCommit((entries, _) -> entries.forEach(this::follow));
   }
 
   /** A violation fails only the first check after it. */
@@ -74,7 +74,7 @@ final class PromiseInvariant implements WaitSource {
     StoredResource resource = entry.resource();
     String kind = resource.kind().kind();
     ClusterKey key = new ClusterKey(resource.namespace(), resource.cluster());
-    Followed cluster = clusters.computeIfAbsent(key, any -> new Followed());
+    Followed cluster = clusters.computeIfAbsent(key, _ -> new Followed());
     // The state before this change has lasted until now.
     if (!scheduler.now().isBefore(cluster.nextSample)) {
       sample(key, cluster);
@@ -156,6 +156,6 @@ final class PromiseInvariant implements WaitSource {
   }
 
   private Map<String, StoredResource> stored(String kind, String namespace) {
-    return byKindAndNamespace.computeIfAbsent(List.of(kind, namespace), any -> new TreeMap<>());
+    return byKindAndNamespace.computeIfAbsent(List.of(kind, namespace), _ -> new TreeMap<>());
   }
 }

@@ -54,7 +54,7 @@ final class ProtectionInvariant {
   }
 
   static ProtectionInvariant of(int simulatorPort) {
-    return ofSimulation().computeIfAbsent(simulatorPort, port -> new ProtectionInvariant());
+    return ofSimulation().computeIfAbsent(simulatorPort, _ -> new ProtectionInvariant());
   }
 
   /** A violation fails only the first check after it. */
@@ -85,7 +85,7 @@ final class ProtectionInvariant {
   private static List<JsonNode> readLedger(int port) {
     try {
       return LedgerReader.read(port, false);
-    } catch (StartException stopped) {
+    } catch (StartException _) {
       return List.of();
     }
   }
@@ -121,10 +121,10 @@ final class ProtectionInvariant {
     byUid
         .computeIfAbsent(
             object.at("/metadata/uid").asText(),
-            uid ->
+            _ ->
                 byName.compute(
                     List.of(kind, namespace, name),
-                    (key, known) ->
+                    (_, known) ->
                         known != null && known.latest().exists()
                             ? known
                             : new ObjectHistory(kind, namespace, name)))
@@ -170,7 +170,7 @@ final class ProtectionInvariant {
                 findProtected(owner.cluster(), time)
                     .filter(cluster -> cluster.namespace().equals(owner.namespace()))
                     .filter(cluster -> !isPermitted(owner, cluster, time))
-                    .filter(cluster -> !isEdited(owner, created, time))
+                    .filter(_ -> !isEdited(owner, created, time))
                     .findFirst());
   }
 
@@ -305,6 +305,6 @@ final class ProtectionInvariant {
     return !now.deleting()
         && now.release().equals(release)
         && !earlier.isEmpty()
-        && earlier.get(earlier.size() - 1).chart().equals(now.chart());
+        && earlier.getLast().chart().equals(now.chart());
   }
 }

@@ -131,7 +131,7 @@ class ProtectionInvariantTest {
       metadata.putArray("ownerReferences").addObject().put("kind", owner).put("uid", owner);
     }
     objects.put(kind, object);
-    change(kind, any -> {});
+    change(kind, _ -> {});
   }
 
   private void annotate(String kind, String key, String value) {

@@ -50,7 +50,7 @@ public final class RawApi {
     public JsonNode json() {
       try {
         return text.isBlank() ? MissingNode.getInstance() : JSON.readTree(text);
-      } catch (JsonProcessingException e) {
+      } catch (JsonProcessingException _) {
         return MissingNode.getInstance();
       }
     }

@@ -51,7 +51,7 @@ public final class Stack implements AutoCloseable {
       ProtectionInvariant protection = ProtectionInvariant.of(clouds);
       Scheduler scheduler = Simulation.current().scheduler();
       plane.onCommit(
-          (entries, origin) -> entries.forEach(entry -> protection.follow(entry, scheduler.now())));
+          (entries, _) -> entries.forEach(entry -> protection.follow(entry, scheduler.now())));
     }
     this.local = plane == null ? LocalStack.start(options) : LocalStack.start(options, plane);
     this.api = ApiClient.of(local.kubeconfig());

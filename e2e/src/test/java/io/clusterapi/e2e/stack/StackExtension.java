@@ -29,7 +29,7 @@ public class StackExtension implements ParameterResolver, AfterTestExecutionCall
     return store(context)
         .computeIfAbsent(
             Stack.class,
-            unused -> {
+            _ -> {
               System.out.printf("end-to-end suite: -Dcapi.e2e.seed=%d%n", Settings.seed());
               return start();
             },

@@ -47,7 +47,7 @@ public final class TestCluster {
 
   /** Applies the built-in template for this cluster. */
   public TestCluster apply(int controlPlane, int workers) {
-    builtIn(controlPlane, workers).apply(api, line -> {});
+    builtIn(controlPlane, workers).apply(api, _ -> {});
     return this;
   }
 
@@ -184,7 +184,7 @@ public final class TestCluster {
   public void deleteAndAwaitGone(Bundle bundle) throws InterruptedException {
     delete();
     awaitGone();
-    bundle.delete(api, Duration.ZERO, line -> {});
+    bundle.delete(api, Duration.ZERO, _ -> {});
   }
 
   public void awaitGone() throws InterruptedException {

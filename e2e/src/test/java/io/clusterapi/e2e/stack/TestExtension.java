@@ -109,7 +109,7 @@ public final class TestExtension implements AutoCloseable {
       byte[] body = Mapper.toBytes(answer);
       exchange.sendResponseHeaders(200, body.length);
       exchange.getResponseBody().write(body);
-    } catch (InterruptedException closed) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -106,7 +106,7 @@ public final class Advice {
     check(
         fix,
         command,
-        any -> {
+        _ -> {
           try (KubernetesClient workload = WorkloadCluster.resolvingClient(cluster);
               InputStream content = Files.newInputStream(manifest)) {
             workload.load(content).serverSideApply();

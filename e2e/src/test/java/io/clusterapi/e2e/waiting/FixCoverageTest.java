@@ -21,7 +21,7 @@ class FixCoverageTest {
     for (String name : PACKAGES) {
       for (Class<?> type :
           ReflectionSupport.findAllClassesInPackage(
-              name, any -> true, className -> className.endsWith("Test"))) {
+              name, _ -> true, className -> className.endsWith("Test"))) {
         for (Method method : type.getDeclaredMethods()) {
           if (method.isAnnotationPresent(Test.class) && method.isAnnotationPresent(Follows.class)) {
             List.of(method.getAnnotation(Follows.class).value()).forEach(untested::remove);

@@ -82,7 +82,7 @@ class FixingStepsTest {
         .withObject("/spec/infrastructureRef")
         .put("kind", "GCPCluster")
         .put("name", "typo");
-    bundle.apply(stack.api(), line -> {});
+    bundle.apply(stack.api(), _ -> {});
 
     advice.edit(
         Fix.ReferenceServedKind,
@@ -140,7 +140,7 @@ class FixingStepsTest {
     patch("MachineDeployment", WORKERS, useTemplate(copyAws(WORKERS, "old", OLD_IMAGE)));
     advice.edit(Fix.ChooseImage, useTemplate(WORKERS), Cause.None);
 
-    Bundle pool = Bundle.read(MachinePoolTest.example("aws", "demo"), name -> Optional.empty());
+    Bundle pool = Bundle.read(MachinePoolTest.example("aws", "demo"), _ -> Optional.empty());
     find(pool, "AWSMachinePool").withObject("/spec/awsLaunchTemplate").setAll(yaml(OLD_IMAGE));
     find(pool, "AWSMachinePool").withArray("/spec/availabilityZones").add("eu-central-1z");
     pool.objects().forEach(this::apply);
@@ -155,8 +155,8 @@ class FixingStepsTest {
   void theCorrectionOfAFailedRenewalPassesAFreeze(FollowedFixes followed) throws Exception {
     begin("renewed", "demo", followed).apply(1, 1).awaitReady(1, 1);
     declare("MaintenanceWindow", "freeze", FREEZE);
-    String expiring = cluster.controlPlaneMachines().get(0).at("/metadata/name").asText();
-    JsonNode worker = cluster.workerMachines().get(0).at("/metadata/uid");
+    String expiring = cluster.controlPlaneMachines().getFirst().at("/metadata/name").asText();
+    JsonNode worker = cluster.workerMachines().getFirst().at("/metadata/uid");
     changeWorkers("demo", "held", "{instanceType: m5.xlarge}");
     // The running template names an image that no longer exists.
     copyAws(PLANE, "working", "{}");

@@ -42,7 +42,7 @@ public final class FollowedFixes {
     private static FollowedFixes of(ExtensionContext context) {
       return context
           .getStore(ExtensionContext.Namespace.create(Check.class))
-          .computeIfAbsent(context.getUniqueId(), any -> new FollowedFixes(), FollowedFixes.class);
+          .computeIfAbsent(context.getUniqueId(), _ -> new FollowedFixes(), FollowedFixes.class);
     }
   }
 }

@@ -76,7 +76,7 @@ final class GivenReasons {
       assertThat(texts)
           .as("%s puts a reason together: use whole words, or list them in GivenReasons", owner)
           .isNotNull();
-      texts.forEach(text -> reasons.computeIfAbsent(text, any -> new TreeSet<>()).add(owner));
+      texts.forEach(text -> reasons.computeIfAbsent(text, _ -> new TreeSet<>()).add(owner));
     }
     reasons.remove("");
     return reasons;

@@ -97,7 +97,7 @@ class NetworkPluginTest {
     String name = "on-" + cloud;
     new Recipe(cloud, NAMESPACE, name, Recipe.KUBERNETES, 1, 1)
         .bundle(List.of(Map.of(EndpointAddresses.VARIABLE, EndpointAddresses.next())))
-        .apply(stack.api(), line -> {});
+        .apply(stack.api(), _ -> {});
     return new TestCluster(stack, NAMESPACE, name);
   }
 

@@ -180,7 +180,7 @@ class WaitingTest {
     }
     cluster.awaitReady(1, 2);
 
-    ObjectNode worker = cluster.workerMachines().get(0);
+    ObjectNode worker = cluster.workerMachines().getFirst();
     patch(
         "Machine",
         worker.at("/metadata/name").asText(),
@@ -201,7 +201,7 @@ class WaitingTest {
 
     addStore();
     run(0, "snapshot take demo");
-    callAws("TerminateInstances", cluster.controlPlaneMachines().get(0));
+    callAws("TerminateInstances", cluster.controlPlaneMachines().getFirst());
     awaitDestroyingStep();
     JsonNode lost = sees(Cause.ControlPlaneLost, SOON, false);
     assertThat(clusterctl(0, lost.at("/next/0/command").asText() + " --yes"))
@@ -218,7 +218,7 @@ class WaitingTest {
 
     patch(
         "Machine",
-        cluster.workerMachines().get(0).at("/metadata/name").asText(),
+        cluster.workerMachines().getFirst().at("/metadata/name").asText(),
         "{metadata: {annotations: {pre-terminate.delete.hook.machine.cluster.x-k8s.io/db: mine}}}");
     String deletion = run(1, "delete cluster demo --timeout=60");
     assertThat(deletion.split("error:"))
@@ -268,7 +268,7 @@ class WaitingTest {
                 "{apiVersion: v1, kind: Secret, metadata: {namespace: mistaken, name: mirror}, stringData: {auth: x}}"));
     awaitAnswer(Cause.None, Settings.patience());
 
-    ObjectNode only = cluster.controlPlaneMachines().get(0);
+    ObjectNode only = cluster.controlPlaneMachines().getFirst();
     try (KubernetesClient workload = WorkloadCluster.client(cluster)) {
       workload.nodes().withName(only.at("/status/nodeRef/name").asText()).delete();
     }
@@ -290,7 +290,7 @@ class WaitingTest {
     List<Cause> told = new ArrayList<>();
     for (JsonNode example : documents.subList(1, documents.size())) {
       Map<String, ObjectNode> objects = new LinkedHashMap<>();
-      for (JsonNode layer : List.of(documents.get(0), example.path("objects"))) {
+      for (JsonNode layer : List.of(documents.getFirst(), example.path("objects"))) {
         layer.forEachEntry(
             (key, fields) -> merge(objects.computeIfAbsent(key, WaitingTest::create), fields));
       }
@@ -329,7 +329,7 @@ class WaitingTest {
     Duration patience = Duration.ofSeconds(cause.need() == Need.Retry ? 6 : 2);
     ClusterFollower follower =
         new ClusterFollower(stack.api(), cluster.namespace(), "demo", patience);
-    assertThatThrownBy(() -> follower.until(objects -> Optional.of("working"), printed::add))
+    assertThatThrownBy(() -> follower.until(_ -> Optional.of("working"), printed::add))
         .isInstanceOfSatisfying(
             Failure.class, failure -> assertThat(joined(failure.text())).contains(words(answer)));
     assertThat(joined(String.join("\n", printed))).contains(words(answer));

@@ -110,7 +110,7 @@ final class WordFlow {
     } else if (step instanceof FieldInsnNode field) {
       Slot slot = new Slot(field.owner, field.name, field.desc, Slot.FIELD);
       if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) {
-        pass(slot, top(frame, 1).get(0));
+        pass(slot, top(frame, 1).getFirst());
       } else {
         link(step, isEnumConstant(field) ? new Word(field.name, method.owner()) : slot);
       }
@@ -120,13 +120,13 @@ final class WordFlow {
     } else if (step instanceof InvokeDynamicInsnNode dynamic) {
       readDynamic(method, dynamic, top(frame, Type.getArgumentCount(dynamic.desc)));
     } else if (opcode == Opcodes.ARETURN) {
-      pass(method, top(frame, 1).get(0));
+      pass(method, top(frame, 1).getFirst());
     } else if (opcode == Opcodes.CHECKCAST) {
-      pass(step, top(frame, 1).get(0));
+      pass(step, top(frame, 1).getFirst());
     } else if (opcode == Opcodes.AALOAD) {
-      pass(step, top(frame, 2).get(0));
+      pass(step, top(frame, 2).getFirst());
     } else if (opcode == Opcodes.AASTORE) {
-      top(frame, 3).get(0).insns.forEach(array -> pass(array, top(frame, 1).get(0)));
+      top(frame, 3).getFirst().insns.forEach(array -> pass(array, top(frame, 1).getFirst()));
     }
   }
 
@@ -162,12 +162,12 @@ final class WordFlow {
       for (AbstractInsnNode origin : values.get(i).insns) {
         if (origin instanceof InvokeDynamicInsnNode lambda) {
           findBody(lambda)
-              .ifPresent(body -> pass(body.at(Type.getArgumentCount(lambda.desc)), values.get(0)));
+              .ifPresent(body -> pass(body.at(Type.getArgumentCount(lambda.desc)), values.getFirst()));
         }
       }
     }
     if (call.name.equals("add") || call.name.equals("put")) {
-      values.get(0).insns.forEach(container -> link(container, call));
+      values.getFirst().insns.forEach(container -> link(container, call));
     }
   }
 
@@ -251,7 +251,7 @@ final class WordFlow {
   }
 
   private void link(Object target, Object source) {
-    sources.computeIfAbsent(target, any -> new ArrayList<>(1)).add(source);
+    sources.computeIfAbsent(target, _ -> new ArrayList<>(1)).add(source);
   }
 
   /** Tells which instruction made a value, however often the code has copied it. */

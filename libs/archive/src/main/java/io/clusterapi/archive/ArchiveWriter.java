@@ -145,7 +145,7 @@ public final class ArchiveWriter {
         | ZipException
         | EOFException
         | JsonProcessingException
-        | IllegalArgumentException e) {
+        | IllegalArgumentException _) {
       // A parser's message may quote a secret.
       throw differs();
     }

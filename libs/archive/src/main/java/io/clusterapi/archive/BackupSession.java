@@ -184,7 +184,7 @@ public final class BackupSession implements AutoCloseable {
   }
 
   private List<MoveItem> read(List<MoveEntry> page) {
-    return service(page.get(0).service()).readAt(moment, page);
+    return service(page.getFirst().service()).readAt(moment, page);
   }
 
   /** The steps keep the moment alive. */

@@ -37,9 +37,9 @@ public record InstallationFiles(Map<String, byte[]> contents) {
         } else {
           contents.put(file.toString(), content);
         }
-      } catch (NoSuchFileException unused) {
+      } catch (NoSuchFileException _) {
         // An installation creates some keys only when it needs them.
-      } catch (IOException e) {
+      } catch (IOException _) {
         warnings.accept(
             "The backup omits %s, which cannot be read. Check its permissions.".formatted(file));
       }

@@ -25,7 +25,7 @@ public final class Pages {
     for (MoveEntry entry :
         entries.stream().sorted(Comparator.comparing(MoveEntry::service)).toList()) {
       if (page.isEmpty()
-          || page.get(0).service() != entry.service()
+          || page.getFirst().service() != entry.service()
           || page.size() == most
           || bytes + entry.bytes() > MOST_BYTES) {
         page = new ArrayList<>();

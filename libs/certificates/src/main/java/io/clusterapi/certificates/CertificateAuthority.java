@@ -191,7 +191,7 @@ public final class CertificateAuthority {
         issued.getSubjectAlternativeNames().forEach(name -> found.add(name.get(1)));
       }
       return found.containsAll(names) && until.isBefore(issued.getNotAfter().toInstant());
-    } catch (GeneralSecurityException | PemException e) {
+    } catch (GeneralSecurityException | PemException _) {
       return false;
     }
   }
@@ -200,7 +200,7 @@ public final class CertificateAuthority {
   public static Instant beginning(String certificatePem) {
     try {
       return Pem.certificate(certificatePem).getNotBefore().toInstant();
-    } catch (PemException e) {
+    } catch (PemException _) {
       return Instant.MIN;
     }
   }

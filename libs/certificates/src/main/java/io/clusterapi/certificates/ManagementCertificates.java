@@ -124,7 +124,7 @@ public record ManagementCertificates(Path directory) {
     String text = Files.readString(caCertificate());
     CertificateAuthority stored = CertificateAuthority.read(text, Files.readString(caKey()));
     List<X509Certificate> all = Pem.certificates(text);
-    boolean own = all.get(0).getIssuerX500Principal().getName().equals("CN=" + CA_NAME);
+    boolean own = all.getFirst().getIssuerX500Principal().getName().equals("CN=" + CA_NAME);
     CertificateAuthority current = own ? stored.renewedInTime(now) : stored;
     if (current != stored) {
       String others = all.stream().skip(1).map(Pem::encode).collect(Collectors.joining());
@@ -194,7 +194,7 @@ public record ManagementCertificates(Path directory) {
       String pem = new String(Base64.getDecoder().decode(base64), UTF_8);
       return ca.isGood(pem, List.of(), Instant.MIN)
           && Pem.certificate(pem).getSubjectX500Principal().getName().equals(subject);
-    } catch (IllegalArgumentException notBase64) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }

@@ -29,7 +29,7 @@ public final class Pem {
 
   /** The first certificate of the text. */
   public static X509Certificate certificate(String pem) {
-    return certificates(pem).get(0);
+    return certificates(pem).getFirst();
   }
 
   /** The certificates of the text in their order; at least one. */
@@ -44,7 +44,7 @@ public final class Pem {
                   factory.generateCertificate(new ByteArrayInputStream(block.content())));
         }
       }
-    } catch (CertificateException | IllegalArgumentException e) {
+    } catch (CertificateException | IllegalArgumentException _) {
       throw new PemException(Problem.DAMAGED_CERTIFICATE);
     }
     if (found.isEmpty()) {
@@ -116,7 +116,7 @@ public final class Pem {
         case "EC PRIVATE KEY" -> Pkcs8.wrapEc(block.content(), certified);
         default -> block.content();
       };
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new PemException(Problem.DAMAGED_KEY);
     }
   }
@@ -125,7 +125,7 @@ public final class Pem {
     try {
       return KeyFactory.getInstance(Pkcs8.algorithm(pkcs8))
           .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-    } catch (GeneralSecurityException | RuntimeException e) {
+    } catch (GeneralSecurityException | RuntimeException _) {
       // Native providers throw unchecked exceptions for a damaged key.
       throw new PemException(Problem.DAMAGED_KEY);
     }

@@ -95,7 +95,7 @@ public final class ReloadedFiles<T> implements Supplier<T> {
     } catch (Exception e) {
       throw new Unusable(key, files, e);
     }
-    READERS.put(new Source(key, files.get(0)), this);
+    READERS.put(new Source(key, files.getFirst()), this);
   }
 
   /**
@@ -150,7 +150,7 @@ public final class ReloadedFiles<T> implements Supplier<T> {
         state = current;
         LOG.log(
             System.Logger.Level.INFO,
-            "%s: %s has changed and was read again".formatted(key, files.get(0)));
+            "%s: %s has changed and was read again".formatted(key, files.getFirst()));
       }
       unusable = null;
     } catch (Exception e) {

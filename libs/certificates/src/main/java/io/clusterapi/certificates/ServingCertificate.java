@@ -73,7 +73,7 @@ public final class ServingCertificate extends X509ExtendedKeyManager {
             ? session.getRequestedServerNames()
             : List.of();
     String host =
-        !names.isEmpty() && names.get(0) instanceof SNIHostName name
+        !names.isEmpty() && names.getFirst() instanceof SNIHostName name
             ? name.getAsciiName()
             : engine.getPeerHost();
     return host != null && LOOPBACK.matcher(host).matches();

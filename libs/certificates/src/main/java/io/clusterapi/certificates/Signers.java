@@ -21,7 +21,7 @@ public final class Signers {
     try {
       signed.verify(signer.getPublicKey());
       return true;
-    } catch (GeneralSecurityException anotherSigner) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }

@@ -47,7 +47,7 @@ public final class Tls {
   /** Presents the certificates of one PEM text with the key of another. */
   public static KeyManager[] keyManagers(String chainPem, String keyPem) {
     List<X509Certificate> chain = Pem.certificates(chainPem);
-    return keyManagers(chain, Pem.privateKey(keyPem, chain.get(0).getPublicKey()));
+    return keyManagers(chain, Pem.privateKey(keyPem, chain.getFirst().getPublicKey()));
   }
 
   /** Presents a chain, whose first certificate belongs to the key. */
@@ -62,7 +62,7 @@ public final class Tls {
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       factory.init(store, NO_PASSWORD);
       return factory.getKeyManagers();
-    } catch (GeneralSecurityException | IOException e) {
+    } catch (GeneralSecurityException | IOException _) {
       throw new PkiException(
           "the certificates do not form a chain: each must be signed by the next");
     }
@@ -95,7 +95,7 @@ public final class Tls {
       signature.initVerify(certified);
       signature.update(certified.getEncoded());
       return signature.verify(signed);
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }

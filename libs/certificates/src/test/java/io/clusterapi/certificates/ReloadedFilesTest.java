@@ -62,11 +62,11 @@ class ReloadedFilesTest {
 
   private List<HealthIndicator.Trouble> troubles(Path setting) {
     nanos.addAndGet(Duration.ofSeconds(6).toNanos());
-    return ReloadedFiles.troubles(key -> Optional.of(setting.toString()));
+    return ReloadedFiles.troubles(_ -> Optional.of(setting.toString()));
   }
 
   private ReloadedFiles<Integer> number(Path file) {
     return new ReloadedFiles<>(
-        "capi.some.file", List.of(file), texts -> Integer.valueOf(texts.get(0)), nanos::get);
+        "capi.some.file", List.of(file), texts -> Integer.valueOf(texts.getFirst()), nanos::get);
   }
 }

@@ -32,7 +32,7 @@ public class ScriptedOperation implements OperationHandler {
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
     attempts
-        .computeIfAbsent(attempt.intent().id(), id -> new ConcurrentLinkedQueue<>())
+        .computeIfAbsent(attempt.intent().id(), _ -> new ConcurrentLinkedQueue<>())
         .add(attempt.attempt());
     return switch (attempt.intent().request()) {
       case "ok" -> Uni.createFrom().item(OperationResult.of("done"));

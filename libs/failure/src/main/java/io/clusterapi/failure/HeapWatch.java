@@ -40,7 +40,7 @@ public final class HeapWatch implements HealthIndicator, AutoCloseable {
           .filter(NotificationEmitter.class::isInstance)
           .map(NotificationEmitter.class::cast)
           .toList();
-  private final NotificationListener listener = (notification, unused) -> hear(notification);
+  private final NotificationListener listener = (notification, _) -> hear(notification);
   private final AtomicLong fullCollections = new AtomicLong();
 
   private HeapWatch(String process, String setting) {
@@ -82,7 +82,7 @@ public final class HeapWatch implements HealthIndicator, AutoCloseable {
     for (NotificationEmitter collector : collectors) {
       try {
         collector.removeNotificationListener(listener);
-      } catch (ListenerNotFoundException e) {
+      } catch (ListenerNotFoundException _) {
         // It was closed before.
       }
     }

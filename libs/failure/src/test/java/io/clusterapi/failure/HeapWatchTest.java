@@ -26,7 +26,7 @@ class HeapWatchTest {
         // The JVM calls the listeners in the order in which they were added.
         for (var collector : ManagementFactory.getGarbageCollectorMXBeans()) {
           ((NotificationEmitter) collector)
-              .addNotificationListener((notification, unused) -> HEARD.release(), null, null);
+              .addNotificationListener((_, _) -> HEARD.release(), null, null);
         }
         tell("new", watch);
         while (KEPT.size() < Integer.parseInt(arguments[0]) * 256) {

@@ -74,7 +74,7 @@ class PlainWordsTest {
 
     assertThat(PlainWords.of(cause)).isEqualTo(words);
     assertThat(PlainWords.known(wrapped)).contains(words);
-    assertThat(ProductFault.report("work", wrapped, (text, failure) -> {}))
+    assertThat(ProductFault.report("work", wrapped, (_, _) -> {}))
         .isEqualTo("cannot work: " + words);
   }
 
@@ -120,7 +120,7 @@ class PlainWordsTest {
     List<String> told = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       Throwable bug = new IllegalStateException(SECRET + i);
-      told.add(ProductFault.report("list the Secrets", bug, (text, failure) -> log.add(text)));
+      told.add(ProductFault.report("list the Secrets", bug, (text, _) -> log.add(text)));
     }
     String id = told.get(0).substring(told.get(0).lastIndexOf(' ') + 1);
 

@@ -50,7 +50,7 @@ public class HostClientConfig {
     // Kubernetes renews the token in its file.
     Supplier<String> token =
         new ReloadedFiles<>(
-            "capi.host.token-file", List.of(settings.tokenFile()), texts -> texts.get(0).strip());
+            "capi.host.token-file", List.of(settings.tokenFile()), texts -> texts.getFirst().strip());
     ConfigBuilder builder =
         new ConfigBuilder(Config.empty())
             .withAutoConfigure(false)

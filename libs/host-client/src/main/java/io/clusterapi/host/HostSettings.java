@@ -56,7 +56,7 @@ public record HostSettings(URI url, Path tokenFile, Path caFile) {
     URI url;
     try {
       url = URI.create(text);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw invalidUrl(text);
     }
     boolean loopback =

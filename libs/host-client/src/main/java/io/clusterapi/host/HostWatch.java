@@ -117,7 +117,7 @@ public final class HostWatch {
       try {
         informer
             .itemStore(this)
-            .exceptionHandler((started, failure) -> reportAndGoOn(failure))
+            .exceptionHandler((_, failure) -> reportAndGoOn(failure))
             .start()
             .thenRun(
                 () -> {

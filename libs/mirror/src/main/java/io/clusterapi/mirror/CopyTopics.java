@@ -34,7 +34,7 @@ public final class CopyTopics {
     List<NewTopic> copies = new ArrayList<>();
     for (Topic topic : topics) {
       var partitions = originals.get(prefix.add(topic.name())).partitions();
-      short replicas = (short) partitions.get(0).replicas().size();
+      short replicas = (short) partitions.getFirst().replicas().size();
       copies.add(describeCopy(topic, prefix, partitions.size(), replicas));
     }
     TopicCreation.createMissing(admin, copies, Set.of(), Duration.ofMinutes(1));

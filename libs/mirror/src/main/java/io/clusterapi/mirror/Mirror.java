@@ -107,7 +107,7 @@ public final class Mirror implements AutoCloseable {
           }
         }
       } while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -158,7 +158,7 @@ public final class Mirror implements AutoCloseable {
         } catch (Registry.Failure e) {
           // Only this partition waits, so a refused subject holds up no other topic.
           report(e.getMessage());
-          consumer.seek(partition, records.records(partition).get(0).offset());
+          consumer.seek(partition, records.records(partition).getFirst().offset());
           consumer.pause(List.of(partition));
           resumeAt = System.nanoTime() + PAUSE.toNanos();
         }
@@ -223,7 +223,7 @@ public final class Mirror implements AutoCloseable {
       copies.addAll(converted);
       fatal.addAll(found);
       // By the epoch, the next consumer finds where a log was truncated meanwhile.
-      var last = records.get(records.size() - 1);
+      var last = records.getLast();
       offsets.put(partition, new OffsetAndMetadata(last.offset() + 1, last.leaderEpoch(), ""));
     }
 
@@ -284,7 +284,7 @@ public final class Mirror implements AutoCloseable {
     }
     try {
       thread.join(PAUSE.toMillis());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     thread.interrupt();

@@ -66,7 +66,7 @@ public record MirrorSettings(
     try {
       URI uri = URI.create(text);
       return text.matches("https?://[^@?#]+") && uri.getHost() != null;
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false;
     }
   }

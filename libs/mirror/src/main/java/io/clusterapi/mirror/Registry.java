@@ -76,7 +76,7 @@ final class Registry {
   /** The ID of a schema of a topic's values. Registering a schema again gives the same ID. */
   int register(String topic, Schema schema) throws Failure, InterruptedException {
     String subject = topic + "-value";
-    Map<Schema, Integer> known = ids.computeIfAbsent(subject, any -> new IdentityHashMap<>());
+    Map<Schema, Integer> known = ids.computeIfAbsent(subject, _ -> new IdentityHashMap<>());
     Integer id = known.get(schema);
     if (id == null) {
       id = post(subject, schema);
@@ -104,7 +104,7 @@ final class Registry {
             HttpResponse.BodyHandlers.ofByteArrayConsumer(
                 chunk ->
                     chunk
-                        .filter(any -> body.size() < MOST_ANSWER_BYTES)
+                        .filter(_ -> body.size() < MOST_ANSWER_BYTES)
                         .ifPresent(body::writeBytes)));
     try {
       return readId(
@@ -124,7 +124,7 @@ final class Registry {
     JsonNode answer;
     try {
       answer = JSON.readTree(body);
-    } catch (IOException e) {
+    } catch (IOException _) {
       answer = JSON.missingNode();
     }
     if (status == 200 && answer.path("id").isInt()) {
@@ -154,7 +154,7 @@ final class Registry {
     } catch (CharConversionException e) {
       throw new Failure(
           "%s: cannot read %s (%s)".formatted(MirrorSettings.PASSWORD_FILE, file, e.getMessage()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure("%s: cannot read %s".formatted(MirrorSettings.PASSWORD_FILE, file));
     }
   }

@@ -61,7 +61,7 @@ class MirrorTest {
     new TopicCreation(SharedServers.kafka(), 3, (short) 1).createMissing(PATIENCE);
     // The test starts no machine, so the simulator needs no kubeadm.
     try (Simulator started =
-            Simulator.start(SimulatorSettings.in(folder), (v, d, e, m, l, c) -> null);
+            Simulator.start(SimulatorSettings.in(folder), (_, _, _, _, _, _) -> null);
         var producer =
             new KafkaProducer<>(client, new StringSerializer(), new ByteArraySerializer())) {
       simulator = started;
@@ -218,8 +218,8 @@ class MirrorTest {
         schema.getFields().forEach(field -> record.put(field.pos(), sample(field.schema())));
         yield record;
       }
-      case UNION -> sample(schema.getTypes().get(0));
-      case ENUM -> new GenericData.EnumSymbol(schema, schema.getEnumSymbols().get(0));
+      case UNION -> sample(schema.getTypes().getFirst());
+      case ENUM -> new GenericData.EnumSymbol(schema, schema.getEnumSymbols().getFirst());
       case ARRAY -> List.of();
       case MAP -> Map.of();
       case STRING -> "sample";

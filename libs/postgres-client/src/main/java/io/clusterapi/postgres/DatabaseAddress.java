@@ -71,7 +71,7 @@ public record DatabaseAddress(
     try {
       // A plus stands for itself here, other than in forms.
       return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new WrongSetting(
           "capi.postgres.url has a % that is not followed by two digits; write a % itself as %25.");
     }

@@ -60,6 +60,6 @@ MaintenanceConfiguration | {timeInWeek: [{hourSlots: [5]}]} | {properties: {time
   private static EmbeddedResource read(String kind, String spec) {
     return EmbeddedResource.listOf(
             List.of(Yaml.tree("{kind: %s, metadata: {name: one}, spec: %s}".formatted(kind, spec))))
-        .get(0);
+        .getFirst();
   }
 }

@@ -22,7 +22,7 @@ class MapperTest {
   @ParameterizedTest
   @MethodSource("kinds")
   void keepsEveryFieldTheSchemaHas(Kind kind) {
-    ObjectNode full = SchemaSample.of(kind, field -> true);
+    ObjectNode full = SchemaSample.of(kind, _ -> true);
 
     HasMetadata typed = Mapper.fromTree(full, kind.type());
 
@@ -32,7 +32,7 @@ class MapperTest {
   @ParameterizedTest
   @MethodSource("kinds")
   void addsNoAbsentFields(Kind kind) {
-    ObjectNode bare = SchemaSample.of(kind, field -> false);
+    ObjectNode bare = SchemaSample.of(kind, _ -> false);
 
     assertThat(Mapper.toTree(Mapper.fromTree(bare, kind.type()))).isEqualTo(bare);
   }

@@ -79,7 +79,7 @@ public class ChannelAccess implements HealthIndicator {
         denied = found;
         pause = found.isEmpty() ? CHECK_EVERY : SOON;
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

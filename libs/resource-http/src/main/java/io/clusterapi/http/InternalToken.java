@@ -49,7 +49,7 @@ public final class InternalToken {
   /** Reads the tokens of another setting, whose file has the same format. */
   public static InternalToken read(String setting, Path file) {
     return new InternalToken(
-        new ReloadedFiles<>(setting, List.of(file), texts -> parse(texts.get(0))));
+        new ReloadedFiles<>(setting, List.of(file), texts -> parse(texts.getFirst())));
   }
 
   private static List<String> parse(String text) {
@@ -65,7 +65,7 @@ public final class InternalToken {
 
   /** Value of the Authorization header to send. */
   public String authorization() {
-    return "Bearer " + tokens.get().get(0);
+    return "Bearer " + tokens.get().getFirst();
   }
 
   /** All tokens, the one that is sent first. Other keys are derived from them. */

@@ -44,7 +44,7 @@ public final class KeyedQueue<K> {
     var unused =
         Objects.requireNonNullElseGet(
                 lastWrites.put(key, turn), () -> CompletableFuture.<Void>completedFuture(null))
-            .thenCompose(ended -> write.get())
+            .thenCompose(_ -> write.get())
             .whenComplete(
                 (item, failure) -> {
                   lastWrites.remove(key, turn);

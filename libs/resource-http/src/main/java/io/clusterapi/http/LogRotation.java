@@ -38,7 +38,7 @@ public class LogRotation {
             logs ->
                 vertx.setPeriodic(
                     PERIOD_MILLIS,
-                    due ->
+                    _ ->
                         vertx.executeBlocking(
                             () -> {
                               rotateAll(logs);

@@ -35,7 +35,7 @@ public final class OpenWatches {
         response,
         () -> {
           CompletableFuture<Void> sent = new CompletableFuture<>();
-          context.runOnContext(now -> end.get().onComplete(done -> sent.complete(null)));
+          context.runOnContext(_ -> end.get().onComplete(_ -> sent.complete(null)));
           return sent;
         });
     return () -> open.remove(response);
@@ -76,7 +76,7 @@ public final class OpenWatches {
               () -> {
                 first
                     .get()
-                    .handle((done, failure) -> true)
+                    .handle((_, _) -> true)
                     .completeOnTimeout(false, PATIENCE.toMillis() / 2, TimeUnit.MILLISECONDS)
                     .join();
                 endAll();

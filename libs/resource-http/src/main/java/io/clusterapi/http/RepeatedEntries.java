@@ -39,7 +39,7 @@ final class RepeatedEntries {
     Budget budget =
         budgets.computeIfAbsent(
             NUMBER.matcher(text).replaceAll("").hashCode(),
-            hash -> {
+            _ -> {
               Budget first = new Budget();
               first.nextAllowed = full;
               return first;

@@ -93,7 +93,7 @@ public class ServiceCertificates implements HealthIndicator {
       return Pem.certificates(TextFiles.read(file)).stream()
           .map(certificate -> certificate.getNotAfter().toInstant())
           .min(order);
-    } catch (IOException | PemException e) {
+    } catch (IOException | PemException _) {
       return Optional.empty();
     }
   }

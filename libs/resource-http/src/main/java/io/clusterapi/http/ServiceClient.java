@@ -441,7 +441,7 @@ public class ServiceClient {
       return Mapper.json().readTree(body.getBytes()) instanceof ObjectNode object
           ? object
           : Mapper.json().createObjectNode();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The parser's message quotes the answer, which may be a Secret.
       throw new Failure(
           Problem.OwnerFailed,

@@ -58,7 +58,7 @@ class ServiceContact implements Contact {
     }
     long now = nanos.getAsLong();
     failing.merge(
-        owner, new Failures(now, now), (before, latest) -> new Failures(before.first(), now));
+        owner, new Failures(now, now), (before, _) -> new Failures(before.first(), now));
   }
 
   @Override
@@ -111,7 +111,7 @@ class ServiceContact implements Contact {
           new InetSocketAddress(url.getHost(), url.getPort() < 0 ? usual : url.getPort()),
           (int) PROBE.toMillis());
       return true;
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       return false;
     }
   }

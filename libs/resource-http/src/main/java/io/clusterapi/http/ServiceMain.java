@@ -12,7 +12,7 @@ public final class ServiceMain {
 
   public static void main(String... arguments) {
     // Java's own handler does the same with the code 143, which Kubernetes shows as an error.
-    Signal.handle(new Signal("TERM"), signal -> System.exit(0));
+    Signal.handle(new Signal("TERM"), _ -> System.exit(0));
     NativeCryptography.prefer();
     Quarkus.run(arguments);
   }

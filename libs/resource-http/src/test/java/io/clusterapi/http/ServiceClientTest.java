@@ -53,7 +53,7 @@ class ServiceClientTest {
   @Test
   void aNameCannotLeaveItsNamespace() {
     assertThat(get(answering(404, "{}").secret("a", "../../b/secrets/s?x"))).isEmpty();
-    assertThat(requests.get(0)).contains("/namespaces/a/secrets/..%2F..%2Fb%2Fsecrets%2Fs%3Fx ");
+    assertThat(requests.getFirst()).contains("/namespaces/a/secrets/..%2F..%2Fb%2Fsecrets%2Fs%3Fx ");
   }
 
   @Test
@@ -131,8 +131,8 @@ class ServiceClientTest {
   private ServiceClient client(Optional<String> address) {
     return new ServiceClient(
         vertx,
-        new InternalTls(key -> Optional.empty()),
-        owner -> address,
+        new InternalTls(_ -> Optional.empty()),
+        _ -> address,
         () -> InternalToken.of("token"));
   }
 

@@ -18,7 +18,7 @@ class ServiceContactTest {
   private final AtomicLong nanos = new AtomicLong();
   private String address;
   private final ServiceContact contact =
-      new ServiceContact(owner -> Optional.ofNullable(address), nanos::get);
+      new ServiceContact(_ -> Optional.ofNullable(address), nanos::get);
 
   @Test
   void aServiceIsInDoubtWhenNoCallWasAnsweredForAWhile() {

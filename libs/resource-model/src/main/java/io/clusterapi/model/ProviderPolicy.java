@@ -136,8 +136,8 @@ public final class ProviderPolicy {
 
   private boolean isUsed(String feature, List<? extends JsonNode> objects) {
     List<String> signs = features.get(feature).signs();
-    if (!signs.isEmpty() && signs.get(0).startsWith("&")) {
-      if (!isUsed(signs.get(0).substring(1), objects)) {
+    if (!signs.isEmpty() && signs.getFirst().startsWith("&")) {
+      if (!isUsed(signs.getFirst().substring(1), objects)) {
         return false;
       }
       signs = signs.subList(1, signs.size());

@@ -54,7 +54,7 @@ public record ImagePin(
   /** The annotations to add to a new Machine or to the request of a pool. */
   public static Map<String, String> copyFrom(Map<String, String> cluster) {
     return of(cluster)
-        .map(any -> Map.of(RolloutAnnotations.IMAGE_PIN, cluster.get(RolloutAnnotations.IMAGE_PIN)))
+        .map(_ -> Map.of(RolloutAnnotations.IMAGE_PIN, cluster.get(RolloutAnnotations.IMAGE_PIN)))
         .orElse(Map.of());
   }
 

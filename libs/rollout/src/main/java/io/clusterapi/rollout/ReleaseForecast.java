@@ -69,7 +69,7 @@ public final class ReleaseForecast {
                   .or(
                       () ->
                           successors.stream()
-                              .filter(any -> next == null && !UninstallGuard.isAllowed(proxy))
+                              .filter(_ -> next == null && !UninstallGuard.isAllowed(proxy))
                               .filter(successor -> replaces(successor, chart))
                               .findFirst()
                               .map(
@@ -174,9 +174,9 @@ public final class ReleaseForecast {
       List<String> arriving = findUnmatched(chart, after, before);
       if (leaving.size() == 1
           && arriving.size() == 1
-          && after.get(arriving.get(0)).acceptsAnyReleaseName()
-          && ReleaseAdoption.findPredecessor(after.get(arriving.get(0))).isEmpty()) {
-        after.put(leaving.get(0), after.remove(arriving.get(0)));
+          && after.get(arriving.getFirst()).acceptsAnyReleaseName()
+          && ReleaseAdoption.findPredecessor(after.get(arriving.getFirst())).isEmpty()) {
+        after.put(leaving.getFirst(), after.remove(arriving.getFirst()));
       }
     }
   }

@@ -91,7 +91,7 @@ public record RolloutStates(Map<String, OfCluster> clusters, Map<String, OfPolic
     }
 
     private Optional<Policy> find(String key) {
-      return read.computeIfAbsent(key, same -> source.apply(key).map(tree -> add(key, tree)));
+      return read.computeIfAbsent(key, _ -> source.apply(key).map(tree -> add(key, tree)));
     }
 
     private Policy add(String key, ObjectNode tree) {

@@ -86,7 +86,7 @@ public record Standing(
         rollout.waiting() == null ? "" : rollout.waiting().message(),
         change.filter(PendingChange::rotates).isPresent(),
         rollout.deferred() != null && rollout.closed() ? rollout.deferred().id() : "",
-        change.filter(PendingChange::refreshes).map(any -> rollout.refresh().cause()).orElse(""));
+        change.filter(PendingChange::refreshes).map(_ -> rollout.refresh().cause()).orElse(""));
   }
 
   /** Adds what only its policy knows: a skip or a problem. */

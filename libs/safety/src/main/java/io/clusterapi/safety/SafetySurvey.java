@@ -129,7 +129,7 @@ public final class SafetySurvey {
     listByCluster(
         MachineHealthCheck.class,
         "",
-        (cluster, check) -> addIfIdle(MachineHealthCheck.class, check));
+        (_, check) -> addIfIdle(MachineHealthCheck.class, check));
     listByCluster(Machine.class, Groups.CONTROL_PLANE_LABEL, ClusterFacts::addMachine);
     listByCluster(EtcdSnapshot.class, "", ClusterFacts::addSnapshot);
   }
@@ -180,7 +180,7 @@ public final class SafetySurvey {
 
   private void addCluster(JsonNode object) {
     ClusterFacts cluster = new ClusterFacts(object);
-    clusters.computeIfAbsent(cluster.namespace, any -> new HashMap<>()).put(cluster.name, cluster);
+    clusters.computeIfAbsent(cluster.namespace, _ -> new HashMap<>()).put(cluster.name, cluster);
     if (cluster.usesKubeadm()) {
       byControlPlane.put(cluster.namespace + "/" + cluster.controlPlaneName, cluster);
     }
@@ -193,7 +193,7 @@ public final class SafetySurvey {
 
   private void addStore(JsonNode store) {
     if (Progress.among(Conditions.read(store)).isReady()) {
-      usableStores.computeIfAbsent(namespace(store), any -> new HashSet<>()).add(name(store));
+      usableStores.computeIfAbsent(namespace(store), _ -> new HashSet<>()).add(name(store));
     }
     if (!clustersBeside(store).isEmpty()) {
       IdleSafeguards.findUnrestorable(store).ifPresent(idle::add);

@@ -71,7 +71,7 @@ class OutdatedJudgeTest {
   void aVersionWithoutADateNamesTheEntryToAdd() {
     set("shop", "version: v1.35.2, service: EKS");
 
-    assertThat(findings().get(0).message())
+    assertThat(findings().getFirst().message())
         .contains("EKS v1.35", "eks/1.35=DATE", "capi.kubernetes.end-of-life");
   }
 
@@ -123,7 +123,7 @@ class OutdatedJudgeTest {
   }
 
   private Row row() {
-    return fleet.report().outdated().clusters().get(0);
+    return fleet.report().outdated().clusters().getFirst();
   }
 
   private List<Finding> findings() {

@@ -82,7 +82,7 @@ class SafetySurveyTest {
       String object, String change, Verdict verdict, String reason, String cells, String next) {
     fleet.put(object, change);
 
-    Finding first = row().findings().get(0);
+    Finding first = row().findings().getFirst();
 
     assertThat(first.reason()).isEqualTo(reason);
     assertThat(first.next()).isEqualTo(next);
@@ -116,7 +116,7 @@ class SafetySurveyTest {
     fleet.remove("EtcdSnapshot/s1");
     fleet.remove("SnapshotStore/main");
 
-    assertThat(row().findings().get(0).next()).isEqualTo("clusterctl snapshot stores -n retail");
+    assertThat(row().findings().getFirst().next()).isEqualTo("clusterctl snapshot stores -n retail");
   }
 
   @Test
@@ -267,7 +267,7 @@ class SafetySurveyTest {
   }
 
   private Row row() {
-    return fleet.report().clusters().get(0);
+    return fleet.report().clusters().getFirst();
   }
 
   private String cells() {

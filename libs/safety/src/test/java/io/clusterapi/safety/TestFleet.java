@@ -62,7 +62,7 @@ final class TestFleet implements SafetySurvey.Pages {
 
   /** Merges fields into the object {@code KIND/NAME}, which is made if it is missing. */
   void put(String key, String yaml) {
-    ObjectNode object = objects.computeIfAbsent(key, any -> Mapper.json().createObjectNode());
+    ObjectNode object = objects.computeIfAbsent(key, _ -> Mapper.json().createObjectNode());
     object
         .withObject("/metadata")
         .put("namespace", "retail")

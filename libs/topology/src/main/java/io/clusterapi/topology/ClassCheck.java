@@ -67,7 +67,7 @@ public final class ClassCheck {
       }
     }
     throw new ExtensionFailure(
-        Answers.shorten(errors.get(0).toString().replaceFirst("^spec\\.", "")));
+        Answers.shorten(errors.getFirst().toString().replaceFirst("^spec\\.", "")));
   }
 
   /** Loads CEL, which takes about a second, so that the first rule of a user is checked at once. */

@@ -46,7 +46,7 @@ class OracleTest {
     for (String line : Files.readAllLines(Path.of("src/test/oracle/cases.jsonl"))) {
       cases.add(Mapper.json().readTree(line));
     }
-    shared = cases.remove(0);
+    shared = cases.removeFirst();
   }
 
   @Test
@@ -77,7 +77,7 @@ class OracleTest {
       JsonNode found;
       try {
         found = ours.apply(one);
-      } catch (TemplateFailure | PatchFailure e) {
+      } catch (TemplateFailure | PatchFailure _) {
         found = REFUSED;
       } catch (RuntimeException e) {
         found = TextNode.valueOf("a defect: " + e);

@@ -116,12 +116,12 @@ final class Facts {
   Optional<ObjectNode> find(String group, String kind, String namespace, String name) {
     return found.computeIfAbsent(
         kind + "/" + namespace + "/" + name,
-        key -> read(kind, () -> source.find(group, kind, namespace, name), Optional.empty()));
+        _ -> read(kind, () -> source.find(group, kind, namespace, name), Optional.empty()));
   }
 
   /** The cluster's objects of a kind, the oldest first. */
   List<ObjectNode> own(String group, String kind) {
-    return own(group, kind, object -> true);
+    return own(group, kind, _ -> true);
   }
 
   /** The same with a filter, which must be the same in all calls for this kind. */
@@ -131,14 +131,14 @@ final class Facts {
 
   /** The objects of a kind that serves the whole namespace. */
   List<ObjectNode> shared(String kind) {
-    return list(Groups.OPERATIONS, kind, "", object -> true);
+    return list(Groups.OPERATIONS, kind, "", _ -> true);
   }
 
   private List<ObjectNode> list(
       String group, String kind, String selector, Predicate<ObjectNode> wanted) {
     return listed.computeIfAbsent(
         kind,
-        key ->
+        _ ->
             read(
                 kind,
                 () ->
@@ -170,7 +170,7 @@ final class Facts {
   private <T> T read(String kind, Supplier<T> reading, T otherwise) {
     try {
       return reading.get();
-    } catch (WaitSource.Unreadable e) {
+    } catch (WaitSource.Unreadable _) {
       unread.add(kind);
       return otherwise;
     }

@@ -76,7 +76,7 @@ record GroupWaits(Facts facts) {
     return first(
         group ->
             Optional.of(group)
-                .filter(any -> Facts.isDeleting(group) && canBeCanceled(group))
+                .filter(_ -> Facts.isDeleting(group) && canBeCanceled(group))
                 .map(this::ofDeleted));
   }
 
@@ -214,7 +214,7 @@ record GroupWaits(Facts facts) {
   private Optional<Wait> findManual(ObjectNode group) {
     return Optional.of(Reported.of(group, ROLLING_OUT))
         .filter(Reported::isTrue)
-        .filter(any -> group.at("/spec/rollout/strategy/type").asText().equals("OnDelete"))
+        .filter(_ -> group.at("/spec/rollout/strategy/type").asText().equals("OnDelete"))
         .map(
             rolling ->
                 Wait.of(
@@ -280,7 +280,7 @@ record GroupWaits(Facts facts) {
                             && own.getMinor() > plane.getMinor()
                             && Reported.of(group, ROLLING_OUT).isTrue())
                 .map(
-                    own ->
+                    _ ->
                         Wait.of(
                                 Cause.ScalingBlocked,
                                 Facts.title(group)

@@ -34,11 +34,11 @@ final class ImageWaits {
       return Optional.of(wait.because(fault));
     }
     return image
-        .filter(any -> !declared.isEmpty() && !machine.path("status").has("nodeRef"))
+        .filter(_ -> !declared.isEmpty() && !machine.path("status").has("nodeRef"))
         .map(MINOR_IN_NAME::matcher)
         .filter(name -> name.find() && !declared.startsWith(name.group(1)))
         .map(
-            any ->
+            _ ->
                 wait.detail(
                         "The Machine's Node has not joined, and the image name indicates a different minor"
                             + " version than the Machine's spec.version")

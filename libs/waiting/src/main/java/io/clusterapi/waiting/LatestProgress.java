@@ -168,7 +168,7 @@ final class LatestProgress {
   }
 
   private static Stream<String> timesOf(JsonNode object) {
-    return collectTimes(object, condition -> true);
+    return collectTimes(object, _ -> true);
   }
 
   /** While an object is being created, each condition that it reaches is a milestone. */
@@ -215,7 +215,7 @@ final class LatestProgress {
     }
     try {
       return Optional.of(Instant.parse(time));
-    } catch (DateTimeException unknown) {
+    } catch (DateTimeException _) {
       return Optional.empty();
     }
   }

@@ -171,7 +171,7 @@ final class MachineWaits {
     return network
         .findFailedChart(machine, WHO)
         .or(() -> network.findMissing(machine, WHO))
-        .filter(any -> lasting.isEmpty())
+        .filter(_ -> lasting.isEmpty())
         .or(() -> blockedRepair(machine))
         .or(() -> lasting.filter(wait -> wait.cause() != Cause.BootstrapFailed))
         .or(() -> ImageWaits.find(machine, host, WHO, facts))
@@ -222,7 +222,7 @@ final class MachineWaits {
         repair.cause() == Cause.RepairBlocked
             ? Optional.of(wait.detail(check.sentence() + ". " + repair.sentence()))
             : facts.own(Groups.CLUSTER, "MachineHealthCheck").stream()
-                .filter(any -> repair.status().isEmpty())
+                .filter(_ -> repair.status().isEmpty())
                 .flatMap(rule -> Reported.unmet(rule, "RemediationAllowed").stream())
                 .filter(limit -> limit.cause() == Cause.RepairBlocked)
                 .findFirst()
@@ -257,9 +257,9 @@ final class MachineWaits {
     // machine-svc also counts a host that is no longer ready after its Node has joined.
     return Optional.of(fault)
         .filter(Reported::isUnmet)
-        .filter(any -> Trouble.among(machine, Stream.of(fault)).isEmpty())
+        .filter(_ -> Trouble.among(machine, Stream.of(fault)).isEmpty())
         .map(
-            any ->
+            _ ->
                 Wait.of(Cause.ProviderFault, "The provider reports a failure of " + WHO)
                     .about(machine)
                     .detail(fault.withReason())

@@ -18,7 +18,7 @@ record OrderWaits(Facts facts) {
 
   /** The newest restore that runs, because it takes over from older ones. */
   Optional<ObjectNode> findRestore() {
-    return open(RESTORE).filter(order -> !isHeld(order)).reduce((older, newer) -> newer);
+    return open(RESTORE).filter(order -> !isHeld(order)).reduce((_, newer) -> newer);
   }
 
   Wait ofRestore(ObjectNode restore) {

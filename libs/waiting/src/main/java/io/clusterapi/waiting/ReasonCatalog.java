@@ -74,7 +74,7 @@ public final class ReasonCatalog {
     Map<String, Entry> entries = new LinkedHashMap<>();
     for (String file : FILES) {
       List<String> lines = readLines("/reasons/" + file + ".txt");
-      String section = lines.get(0).substring(1).strip();
+      String section = lines.getFirst().substring(1).strip();
       for (String line : lines) {
         if (!line.isBlank() && !line.startsWith("#")) {
           Entry entry = parse(line, section);

@@ -90,7 +90,7 @@ record Reported(
   boolean beganBefore(Instant time) {
     try {
       return Instant.parse(since).isBefore(time);
-    } catch (DateTimeException unknown) {
+    } catch (DateTimeException _) {
       return false;
     }
   }

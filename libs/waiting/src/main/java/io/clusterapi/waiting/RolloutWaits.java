@@ -84,7 +84,7 @@ final class RolloutWaits {
             : findStop(held).or(() -> forecastStage(held));
     Optional<Wait> ofChecks =
         Reported.unmet(facts.cluster(), Clearance.CONDITION)
-            .map(any -> unhealthyWorkloads(held + " by a WorkloadCheck"));
+            .map(_ -> unhealthyWorkloads(held + " by a WorkloadCheck"));
     return Stream.of(findCalendar(held), ofPolicy, findUnknownGate(), ofChecks)
         .flatMap(Optional::stream)
         .toList();
@@ -108,7 +108,7 @@ final class RolloutWaits {
             () ->
                 Reported.unmet(facts.cluster(), Clearance.CONDITION)
                     .map(
-                        any ->
+                        _ ->
                             unhealthyWorkloads(
                                 policyTitle()
                                     + " is waiting for the Cluster's WorkloadChecks to pass")));
@@ -176,7 +176,7 @@ final class RolloutWaits {
           findStop(held)
               .or(() -> findApproval(held))
               .or(() -> waiting.until() == null ? Optional.empty() : findCalendar(held))
-              .or(() -> findUnknownGate().filter(any -> !isFirstStage()))
+              .or(() -> findUnknownGate().filter(_ -> !isFirstStage()))
               .orElseGet(() -> turn(held, says));
     };
   }
@@ -241,7 +241,7 @@ final class RolloutWaits {
   /** Begins a sentence that ends with a change of the window. */
   private String adviseOnWaiting() {
     return findExpiryWarning()
-        .map(any -> "If the certificates expire before the window opens, do not wait. Instead,")
+        .map(_ -> "If the certificates expire before the window opens, do not wait. Instead,")
         .orElse("Wait until then, or");
   }
 
@@ -255,7 +255,7 @@ final class RolloutWaits {
       return Optional.empty();
     }
     Optional<String> freeze = calendar.findFreeze(now);
-    String name = freeze.orElseGet(() -> calendar.names().get(0));
+    String name = freeze.orElseGet(() -> calendar.names().getFirst());
     String names = freeze.orElseGet(() -> String.join(" and ", calendar.names()));
     Wait wait =
         freeze.isPresent()
@@ -330,9 +330,9 @@ final class RolloutWaits {
   private Optional<Wait> findApproval(String held) {
     JsonNode stage = stage("/status/stages");
     return Optional.of(stage)
-        .filter(any -> stage.path("phase").asText().equals("AwaitingApproval"))
+        .filter(_ -> stage.path("phase").asText().equals("AwaitingApproval"))
         .map(
-            any ->
+            _ ->
                 approval(held)
                     .fix(
                         Fix.Approve,

@@ -60,7 +60,7 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
     if (listed.isFailureOfProvider() && listed != Cause.CloudCallFails) {
       // A provider may delete a part on purpose, such as a bastion that is no longer wanted.
       return Optional.of(listed)
-          .filter(any -> listed != Cause.HostGone || !severity.equals("Info"));
+          .filter(_ -> listed != Cause.HostGone || !severity.equals("Info"));
     }
     if (severity.equals("Error")) {
       return Optional.of(Cause.ProviderFault);

@@ -140,7 +140,7 @@ public final class Waits {
     }
     return first(
             () -> findCloudTrouble().map(trouble -> trouble.toWait(facts)),
-            () -> machines.find((machine, need) -> Facts.isDeleting(machine)),
+            () -> machines.find((machine, _) -> Facts.isDeleting(machine)),
             () -> groups.findTrouble().map(trouble -> trouble.toWait(facts)),
             () -> facts.groups().stream().flatMap(one -> Pauses.ofObject(one).stream()).findFirst(),
             () -> facts.infrastructure().flatMap(Pauses::ofObject))
@@ -182,7 +182,7 @@ public final class Waits {
         groups::findUnfit,
         this::findControlPlaneFailure,
         () -> findSilence().map(silence -> status.findIneffectiveEdit().orElse(silence)),
-        () -> machines.find((machine, need) -> need == Need.Repair),
+        () -> machines.find((_, need) -> need == Need.Repair),
         groups::findFailedRenewal,
         () -> findAttachedTrouble().map(trouble -> trouble.toWait(facts)),
         () -> groups.findTrouble().map(trouble -> trouble.toWait(facts)),
@@ -197,14 +197,14 @@ public final class Waits {
     BiPredicate<ObjectNode, Need> failed =
         (machine, need) -> need == Need.Repair && MachineWaits.isControlPlane(machine);
     boolean memberFailed =
-        machines.find(failed.and((one, need) -> one.path("status").has("nodeRef"))).isPresent();
+        machines.find(failed.and((one, _) -> one.path("status").has("nodeRef"))).isPresent();
     return machines
         .find(failed)
         .map(
             failure ->
                 groups
                     .findFailedRenewal()
-                    .filter(any -> !memberFailed && REJECTIONS.contains(failure.cause()))
+                    .filter(_ -> !memberFailed && REJECTIONS.contains(failure.cause()))
                     .map(renewal -> renewal.detail(failure.detail() + ". " + renewal.detail()))
                     .orElse(failure));
   }
@@ -212,12 +212,12 @@ public final class Waits {
   /** A Machine that stays for its successor is an echo of that successor. */
   private Optional<Wait> findWork() {
     return first(
-        () -> machines.find((machine, need) -> need != Need.Time),
+        () -> machines.find((_, need) -> need != Need.Time),
         () ->
             machines.find(
-                (one, need) -> MachineWaits.isControlPlane(one) && !Facts.isDeleting(one)),
-        () -> machines.find((machine, need) -> !Facts.isDeleting(machine)),
-        () -> machines.find((machine, need) -> true));
+                (one, _) -> MachineWaits.isControlPlane(one) && !Facts.isDeleting(one)),
+        () -> machines.find((machine, _) -> !Facts.isDeleting(machine)),
+        () -> machines.find((_, _) -> true));
   }
 
   private Optional<Wait> findRest() {
@@ -269,8 +269,8 @@ public final class Waits {
               .fix(Fix.EndDeferral, Facts.kubectl("edit", cluster)));
     }
     return Optional.of(topology)
-        .filter(any -> Set.of("ClusterCreating", "ClusterUpgrading").contains(topology.reason()))
-        .filter(any -> topology.has(ConditionCause.Code.HookBlocking))
+        .filter(_ -> Set.of("ClusterCreating", "ClusterUpgrading").contains(topology.reason()))
+        .filter(_ -> topology.has(ConditionCause.Code.HookBlocking))
         .map(this::hook);
   }
 
@@ -364,7 +364,7 @@ public final class Waits {
             .flatMap(kind -> facts.own(Groups.INFRASTRUCTURE, kind).stream())
             .toList();
     if (cluster.at("/spec/infrastructureRef/kind").asText().equals("VSphereCluster")
-        && machines.find((machine, need) -> true).isPresent()) {
+        && machines.find((_, _) -> true).isPresent()) {
       attached = facts.own(Groups.IPAM, "IPAddressClaim");
     }
     return attached.stream().flatMap(one -> Trouble.of(one).stream()).min(Trouble.WORST_FIRST);

@@ -90,7 +90,7 @@ public final class WorkloadClients implements AutoCloseable {
     executor.shutdownNow();
     try {
       vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (Exception closing) {
       throw new IllegalStateException("The connections' event loops did not stop", closing);

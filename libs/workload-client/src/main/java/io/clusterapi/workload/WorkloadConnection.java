@@ -90,7 +90,7 @@ public final class WorkloadConnection implements AutoCloseable {
               }
             })
         .handle(
-            (done, failure) -> {
+            (_, failure) -> {
               if (failure == null) {
                 return body.length() > SMALL_BYTES ? Map.of() : readData(body);
               }
@@ -108,7 +108,7 @@ public final class WorkloadConnection implements AutoCloseable {
       if (configMap.toJsonObject().getValue("data") instanceof JsonObject values) {
         values.forEach(entry -> data.put(entry.getKey(), String.valueOf(entry.getValue())));
       }
-    } catch (DecodeException e) {
+    } catch (DecodeException _) {
       throw new WorkloadException(
           WorkloadException.Problem.OTHER,
           "the API server's response to a ConfigMap request is not a JSON object");

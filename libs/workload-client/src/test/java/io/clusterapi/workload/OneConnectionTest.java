@@ -62,7 +62,7 @@ class OneConnectionTest {
     HttpServer server = serve(true);
     try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
-        NodeWatch watch = follow(connection)) {
+        NodeWatch _ = follow(connection)) {
       assertThat(known.byName.values()).isEmpty();
       hearOf("n1");
       assertThat(connections).hasValue(1);
@@ -75,7 +75,7 @@ class OneConnectionTest {
     HttpServer server = serve(false);
     try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
-        NodeWatch watch = follow(connection)) {
+        NodeWatch _ = follow(connection)) {
       assertThat(known.byName.values()).isEmpty();
       hearOf("n1");
       assertThat(connections).hasValueGreaterThan(1);
@@ -89,7 +89,7 @@ class OneConnectionTest {
     HttpServer server = serve(http2);
     try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
-        NodeWatch watch = follow(connection)) {
+        NodeWatch _ = follow(connection)) {
       HttpServerResponse first = watches.get("nodes");
       first.reset(Http2Error.INTERNAL_ERROR.code());
       await().until(() -> watches.get("nodes") != first);
@@ -110,7 +110,7 @@ class OneConnectionTest {
         follow(connection).close();
         watches.clear();
       }
-      try (NodeWatch watch = follow(connection)) {
+      try (NodeWatch _ = follow(connection)) {
         watches.remove("nodes").end();
         await().until(() -> watches.containsKey("nodes"));
         hearOf("n1");
@@ -126,7 +126,7 @@ class OneConnectionTest {
     HttpServer server = serve(true);
     try (WorkloadClients clients = WorkloadClients.create(PATIENT);
         WorkloadConnection connection = clients.connect("ns/c1", kubeconfig(server));
-        NodeWatch watch = follow(connection)) {
+        NodeWatch _ = follow(connection)) {
       String head =
           "{\"type\":\"ADDED\",\"object\":{\"apiVersion\":\"v1\",\"kind\":\"Node\",\"metadata\":"
               + "{\"name\":\"n1\",\"uid\":\"u\",\"resourceVersion\":\"2\",\"annotations\":{\"site\":\"Zürich ";
@@ -209,7 +209,7 @@ class OneConnectionTest {
                     .setKeyValue(Buffer.buffer(identity.key())));
     return vertx
         .createHttpServer(options)
-        .connectionHandler(connection -> connections.incrementAndGet())
+        .connectionHandler(_ -> connections.incrementAndGet())
         .requestHandler(this::answer)
         .listen(0, "localhost")
         .toCompletionStage()
@@ -243,8 +243,8 @@ class OneConnectionTest {
     // The client has seen the status when it answers the ping. On HTTP/1.1, there is no ping.
     response
         .write("{")
-        .compose(written -> request.connection().ping(Buffer.buffer(new byte[8])))
-        .onComplete(answered -> response.end("}"));
+        .compose(_ -> request.connection().ping(Buffer.buffer(new byte[8])))
+        .onComplete(_ -> response.end("}"));
   }
 
   private static String kubeconfig(HttpServer server) {

@@ -48,11 +48,11 @@ class PausedClientTest {
       Promise<Void> probed = Promise.promise();
 
       client.runOnContext(
-          go -> {
+          _ -> {
             CompletionStage<Void> probe = connection.probe();
             pause();
             // This timer fires after the probe's deadline.
-            client.setTimer(1, timer -> resumed.complete());
+            client.setTimer(1, _ -> resumed.complete());
             Future.fromCompletionStage(probe).onComplete(probed);
           });
 
@@ -65,7 +65,7 @@ class PausedClientTest {
   private static void pause() {
     try {
       Thread.sleep(PAUSE.toMillis());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -80,11 +80,11 @@ class PausedClientTest {
         get(server
                 .createHttpServer(
                     new HttpServerOptions().setSsl(true).setUseAlpn(true).setKeyCertOptions(pem))
-                .connectionHandler(opened -> connections.incrementAndGet())
+                .connectionHandler(_ -> connections.incrementAndGet())
                 .requestHandler(
                     request -> {
                       if (request.path().equals("/")) {
-                        resumed.future().onSuccess(done -> request.response().end());
+                        resumed.future().onSuccess(_ -> request.response().end());
                       } else {
                         request
                             .response()

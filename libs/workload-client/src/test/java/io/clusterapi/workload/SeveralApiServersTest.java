@@ -112,7 +112,7 @@ class SeveralApiServersTest {
     proxy.leadTo("127.0.0.10", port);
     proxyUrl = proxy.urlWithLogin(scheme);
     try (WorkloadConnection connection = connect(NAME);
-        NodeWatch watch = connection.watchNodes(new KnownNodes())) {
+        NodeWatch _ = connection.watchNodes(new KnownNodes())) {
       await().until(() -> nodeWatches.size() == 1);
       assertThat(connection.nodes().list()).isEmpty();
       assertThatThrownBy(() -> connection.apiServerCertificate(6443).readExpiry("cp1"))
@@ -187,7 +187,7 @@ class SeveralApiServersTest {
     powerless.add(THIRD);
     KnownNodes known = new KnownNodes();
     try (WorkloadConnection connection = connect(NAME);
-        NodeWatch watch = connection.watchNodes(known)) {
+        NodeWatch _ = connection.watchNodes(known)) {
       await().until(() -> nodeWatches.size() == 1);
       // Many, since an answer can overtake the thread that sent the ping.
       for (int i = 0; i < 2_000; i++) {
@@ -263,7 +263,7 @@ class SeveralApiServersTest {
   }
 
   private void copy(String address, NetSocket from, NetSocket to) {
-    from.exceptionHandler(reset -> {});
+    from.exceptionHandler(_ -> {});
     from.handler(
         bytes -> {
           if (!powerless.contains(address)) {

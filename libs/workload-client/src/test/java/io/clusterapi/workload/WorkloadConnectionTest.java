@@ -102,7 +102,7 @@ class WorkloadConnectionTest {
   private static Problem problemOf(WorkloadConnection connection) {
     return connection
         .probe()
-        .handle((ok, failure) -> ((WorkloadException) failure.getCause()).problem())
+        .handle((_, failure) -> ((WorkloadException) failure.getCause()).problem())
         .toCompletableFuture()
         .join();
   }

@@ -69,7 +69,7 @@ public final class ChannelPermissions {
           denied.add("Read on the consumer group " + group.getKey());
         }
       }
-    } catch (KafkaException outage) {
+    } catch (KafkaException _) {
       return List.of();
     }
     return denied;

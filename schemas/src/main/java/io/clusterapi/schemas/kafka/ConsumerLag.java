@@ -78,7 +78,7 @@ public final class ConsumerLag {
               long from =
                   Math.max(starts.get(partition).offset(), taken == null ? 0 : taken.offset());
               long behind = Math.max(0, ends.get(partition).offset() - from);
-              lag.computeIfAbsent(prefix.remove(group), absent -> new TreeMap<>())
+              lag.computeIfAbsent(prefix.remove(group), _ -> new TreeMap<>())
                   .merge(prefix.remove(partition.topic()), behind, Long::sum);
             }
           }
@@ -93,7 +93,7 @@ public final class ConsumerLag {
   private static KafkaFuture<Map<TopicPartition, ListOffsetsResultInfo>> offsets(
       Admin admin, List<TopicPartition> partitions, OffsetSpec spec) {
     return admin
-        .listOffsets(partitions.stream().collect(Collectors.toMap(one -> one, one -> spec)))
+        .listOffsets(partitions.stream().collect(Collectors.toMap(one -> one, _ -> spec)))
         .all();
   }
 

@@ -105,7 +105,7 @@ public final class CrashGuard {
     Reading reading = begin(record);
     try {
       return step.get();
-    } catch (StackOverflowError e) {
+    } catch (StackOverflowError _) {
       throw new FatalRecord("the record is nested too deeply to be read");
     } finally {
       reading.close();

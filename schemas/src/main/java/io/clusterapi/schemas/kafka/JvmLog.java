@@ -26,7 +26,7 @@ record JvmLog(Path file) {
               .getVMOption("LogFile")
               .getValue();
       return name.isEmpty() ? Optional.empty() : Optional.of(new JvmLog(Path.of(name)));
-    } catch (IllegalArgumentException diagnosticOptionsAreLocked) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

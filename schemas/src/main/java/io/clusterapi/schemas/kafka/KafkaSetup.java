@@ -215,7 +215,7 @@ public record KafkaSetup(
   public void takePlaces(Duration timeout) throws InterruptedException {
     try (Admin admin = Admin.create(adminProperties(client, timeout))) {
       Predecessors.remove(admin, groupsInKafka(), timeout);
-    } catch (KafkaException e) {
+    } catch (KafkaException _) {
       // Kafka frees the places by itself when their sessions end.
     }
   }

@@ -39,7 +39,7 @@ public final class LeaderEpochs {
     Map<?, ?> epochs = (Map<?, ?>) read(metadata, Metadata.class, "lastSeenLeaderEpochs");
     // The client calls its listeners with the lock that guards the epochs.
     metadata.addClusterUpdateListener(
-        update -> epochs.keySet().removeIf(key -> isLost((TopicPartition) key, metadata.fetch())));
+        _ -> epochs.keySet().removeIf(key -> isLost((TopicPartition) key, metadata.fetch())));
   }
 
   private static boolean isLost(TopicPartition partition, Cluster cluster) {

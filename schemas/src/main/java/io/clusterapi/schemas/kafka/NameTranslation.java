@@ -92,7 +92,7 @@ final class NameTranslation implements InvocationHandler {
     return Proxy.newProxyInstance(
         type.getClassLoader(),
         new Class<?>[] {type},
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           Object[] own = new Object[method.getParameterCount()];
           for (int index = 0; index < own.length; index++) {
             own[index] = rename(arguments[index], prefix::remove);

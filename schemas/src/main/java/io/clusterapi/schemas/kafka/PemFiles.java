@@ -48,7 +48,7 @@ public final class PemFiles {
         byte[] content = Base64.getDecoder().decode(block.group(1).replaceAll("\\s", ""));
         found.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(content)));
       }
-    } catch (CertificateException | IllegalArgumentException e) {
+    } catch (CertificateException | IllegalArgumentException _) {
       throw noCertificate(file, setting);
     }
     if (found.isEmpty()) {
@@ -71,7 +71,7 @@ public final class PemFiles {
         return KeyFactory.getInstance(certified.getAlgorithm())
             .generatePrivate(new PKCS8EncodedKeySpec(key));
       }
-    } catch (GeneralSecurityException | RuntimeException e) {
+    } catch (GeneralSecurityException | RuntimeException _) {
       // Native providers throw unchecked exceptions for a damaged key.
       throw PemKey.damaged(setting);
     }

@@ -66,7 +66,7 @@ public final class PemKey {
         case "EC " -> wrap(ellipticAlgorithm(key, certified), key);
         default -> key;
       };
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw damaged(setting);
     }
   }

@@ -85,7 +85,7 @@ public final class PrefixedClients {
   private static Map<String, Object> withPrefixIn(String key, Map<String, ?> properties) {
     KafkaPrefix prefix = KafkaPrefix.of(properties);
     Map<String, Object> result = new HashMap<>(properties);
-    result.computeIfPresent(key, (same, name) -> prefix.add(name.toString()));
+    result.computeIfPresent(key, (_, name) -> prefix.add(name.toString()));
     return result;
   }
 

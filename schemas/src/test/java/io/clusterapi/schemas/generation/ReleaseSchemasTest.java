@@ -45,7 +45,7 @@ class ReleaseSchemasTest {
     assertThat(first).hasSize(1);
     assertThat(second).hasSize(1).doesNotContainAnyElementsOf(first);
     assertThat(Files.readAllLines(folder.resolve(ReleaseSchemas.INDEX)))
-        .contains(first.get(0), second.get(0))
+        .contains(first.getFirst(), second.getFirst())
         .isSorted();
   }
 

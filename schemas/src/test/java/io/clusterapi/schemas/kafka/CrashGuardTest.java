@@ -95,7 +95,7 @@ class CrashGuardTest {
   private static boolean isFatal(CrashGuard guard, ConsumerRecord<String, String> record) {
     try {
       return guard.read(record, () -> false);
-    } catch (CrashGuard.FatalRecord e) {
+    } catch (CrashGuard.FatalRecord _) {
       return true;
     }
   }

@@ -58,7 +58,7 @@ class KafkaConnectionTest {
             JaasContext.loadClientContext(
                     Map.of("sasl.jaas.config", new Password(properties.get("sasl.jaas.config"))))
                 .configurationEntries()
-                .get(0)
+                .getFirst()
                 .getOptions()
                 .get("password"))
         .isEqualTo(password);

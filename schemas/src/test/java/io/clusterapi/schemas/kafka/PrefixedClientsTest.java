@@ -65,7 +65,7 @@ class PrefixedClientsTest {
     }
 
     assertThat(consumer.listTopics()).containsOnlyKeys(OWN.topic());
-    assertThat(consumer.partitionsFor(OWN.topic()).get(0).topic()).isEqualTo(OWN.topic());
+    assertThat(consumer.partitionsFor(OWN.topic()).getFirst().topic()).isEqualTo(OWN.topic());
     assertThatThrownBy(() -> consumer.subscribe(Pattern.compile(".*")))
         .isInstanceOf(UnsupportedOperationException.class);
   }

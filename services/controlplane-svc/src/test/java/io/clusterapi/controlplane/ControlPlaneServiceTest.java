@@ -101,7 +101,7 @@ class ControlPlaneServiceTest extends HttpApiContract {
         "capi.cluster.observed.v1", key("Cluster", cluster), observed(2, DeletionStage.NONE));
     // Then one Machine is asked for, of the first zone, held by our hook
     CreateMachine asked =
-        neighbours.take("capi.machine.commands.v1", CreateMachine.class, cluster, 1).get(0);
+        neighbours.take("capi.machine.commands.v1", CreateMachine.class, cluster, 1).getFirst();
     assertThat(asked.getFailureDomain()).isEqualTo("zone-a");
     assertThat(asked.getInfrastructureTemplate().getName()).isEqualTo("cp");
     assertThat(asked.getAnnotations())
@@ -162,13 +162,13 @@ class ControlPlaneServiceTest extends HttpApiContract {
     assertThat(
             neighbours
                 .take("capi.machine.commands.v1", AnnotateMachine.class, cluster, 1)
-                .get(0)
+                .getFirst()
                 .getRemove())
         .containsExactly("pre-terminate.delete.hook.machine.cluster.x-k8s.io/kcp-cleanup");
     assertThat(
             neighbours
                 .take("capi.machine.commands.v1", DeleteMachine.class, cluster, 1)
-                .get(0)
+                .getFirst()
                 .getUid())
         .isEqualTo(machineUid);
     // and when it is gone, so is the control plane and every Secret

@@ -35,7 +35,7 @@ public class ClientAuthorities {
                     new ReloadedFiles<>(
                         "capi.gateway.client-ca",
                         List.of(Path.of(file)),
-                        texts -> Authorities.parse(texts.get(0))))
+                        texts -> Authorities.parse(texts.getFirst())))
             .orElse(() -> Authorities.NONE);
   }
 

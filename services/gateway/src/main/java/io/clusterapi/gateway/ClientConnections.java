@@ -45,7 +45,7 @@ final class ClientConnections {
               .channel()
               .closeFuture()
               .addListener(
-                  closed -> {
+                  _ -> {
                     multiplexed.remove(connection);
                     responses.remove(connection);
                   });
@@ -64,10 +64,10 @@ final class ClientConnections {
             .goAway(0, Integer.MAX_VALUE)
             .ping(Buffer.buffer(new byte[Long.BYTES]))
             .onSuccess(
-                read ->
+                _ ->
                     vertx.setTimer(
                         LAST_REQUESTS.toMillis(),
-                        timer -> connection.shutdown(timeout.toMillis(), TimeUnit.MILLISECONDS)));
+                        _ -> connection.shutdown(timeout.toMillis(), TimeUnit.MILLISECONDS)));
       }
     }
   }

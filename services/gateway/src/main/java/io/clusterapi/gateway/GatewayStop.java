@@ -49,7 +49,7 @@ class GatewayStop implements HealthCheck {
     clients.add(context.request());
     if (context.request().version() != HttpVersion.HTTP_2) {
       context.addHeadersEndHandler(
-          ready -> {
+          _ -> {
             if (stopping) {
               context.response().putHeader("Connection", "close");
             }

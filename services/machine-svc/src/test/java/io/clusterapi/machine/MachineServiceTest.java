@@ -172,7 +172,7 @@ class MachineServiceTest extends HttpApiContract {
         answers.keySet().stream().filter(name -> answers.get(name).join() == 201).toList();
 
     assertThat(created).hasSize(2);
-    String scale = sets + "/" + created.get(0) + "/scale";
+    String scale = sets + "/" + created.getFirst() + "/scale";
     String merge = "application/merge-patch+json";
     withBody(merge, "{\"spec\":{\"replicas\":12}}").patch(scale).then().statusCode(200);
     assertThat(

@@ -90,7 +90,7 @@ class AwsAccountTest extends OnSimulator<NodeGroupFixture> {
     enforce();
     var clients = fixture.clients(cloud.simulator());
     var ec2 = clients.ec2(AwsFixture.ACCOUNT);
-    String image = ec2.describeImages().join().images().get(0).imageId();
+    String image = ec2.describeImages().join().images().getFirst().imageId();
     String subnet = new UsersNetwork(ec2).subnet('a');
 
     assertThatThrownBy(

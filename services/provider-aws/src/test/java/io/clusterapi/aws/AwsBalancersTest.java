@@ -176,7 +176,7 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
     return v2().createTargetGroup(r -> r.name(name).protocol("TCP").port(6443).vpcId(vpc))
         .join()
         .targetGroups()
-        .get(0)
+        .getFirst()
         .targetGroupArn();
   }
 
@@ -236,7 +236,7 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
         .describeLoadBalancers(r -> r.loadBalancerNames(NAME))
         .join()
         .loadBalancerDescriptions()
-        .get(0);
+        .getFirst();
   }
 
   private Ec2AsyncClient ec2() {

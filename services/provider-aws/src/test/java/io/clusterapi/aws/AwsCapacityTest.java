@@ -19,7 +19,7 @@ class AwsCapacityTest extends OnSimulator<AwsFixture> {
 
   private ProviderRun withTemplateOf(String size) {
     List<HasMetadata> objects = fixture.declared();
-    ((AWSMachineTemplate) objects.get(objects.size() - 1)).getSpec().template.spec.instanceType =
+    ((AWSMachineTemplate) objects.getLast()).getSpec().template.spec.instanceType =
         size;
     return provisioned(objects.toArray(HasMetadata[]::new));
   }

@@ -34,11 +34,11 @@ class AwsCheckTest extends CheckContract<AwsFixture> {
   static CloudCheck of(AwsFixture fixture, Surroundings around) {
     return new CloudCheck(
         new AwsCheck(),
-        (snapshot, secrets) ->
+        (_, _) ->
             new AwsReader(
                 fixture.clients(around.simulator()),
                 around.limiter(),
-                (name, namespace) -> Uni.createFrom().item(Set.of())));
+                (_, _) -> Uni.createFrom().item(Set.of())));
   }
 
   @Test

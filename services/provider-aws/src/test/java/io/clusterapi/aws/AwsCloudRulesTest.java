@@ -156,7 +156,7 @@ class AwsCloudRulesTest extends OnSimulator<AwsFixture> {
     cluster.getSpec().network.vpc.ipv6 = new NetworkSpec.IPv6();
     ProviderRun run = provisioned(cluster);
     AWSCluster stored = run.object(AWSCluster.class, AwsFixture.NAME);
-    SubnetSpec added = UsersNetwork.entries("late").get(0);
+    SubnetSpec added = UsersNetwork.entries("late").getFirst();
     added.cidrBlock = "10.1.0.0/24";
     added.availabilityZone = AwsFixture.ZONE;
     String range =

@@ -386,7 +386,7 @@ class AwsFixture implements PoolFixture {
                     .describeSecurityGroups(r -> r.groupIds(group(run)))
                     .join()
                     .securityGroups()
-                    .get(0)
+                    .getFirst()
                     .ipPermissions()
                     .stream()
                     .noneMatch(rule -> Integer.valueOf(23).equals(rule.fromPort()))),
@@ -401,7 +401,7 @@ class AwsFixture implements PoolFixture {
                     .describeRouteTables(r -> r.routeTableIds(table(run)))
                     .join()
                     .routeTables()
-                    .get(0)
+                    .getFirst()
                     .routes()
                     .stream()
                     .anyMatch(route -> "0.0.0.0/0".equals(route.destinationCidrBlock()))),
@@ -437,7 +437,7 @@ class AwsFixture implements PoolFixture {
                         r -> r.targetGroupArns(part(run, PartKinds.KEY_TARGET_GROUP)))
                     .join()
                     .targetGroups()
-                    .get(0)
+                    .getFirst()
                     .healthCheckIntervalSeconds()
                     .equals(5)),
         new Drift(
@@ -455,7 +455,7 @@ class AwsFixture implements PoolFixture {
                         r -> r.loadBalancerArns(part(run, PartKinds.KEY_LOAD_BALANCER)))
                     .join()
                     .loadBalancers()
-                    .get(0)
+                    .getFirst()
                     .securityGroups()
                     .equals(List.of(part(run, PartKinds.group("apiserver-lb"))))));
   }
@@ -475,7 +475,7 @@ class AwsFixture implements PoolFixture {
   Instance instance(ProviderRun run, String machine) {
     String id = run.machineParts(machine).get(PartKinds.KEY_INSTANCE).id();
     var answer = ec2(run).describeInstances(r -> r.instanceIds(id)).join();
-    return answer.reservations().get(0).instances().get(0);
+    return answer.reservations().getFirst().instances().getFirst();
   }
 
   Ec2AsyncClient ec2(ProviderRun run) {

@@ -209,7 +209,7 @@ class AwsIdentitiesTest {
     declare(role("builder", "222233334444", everywhere(), null, null));
     CompletableFuture.allOf(
             IntStream.range(0, 20)
-                .mapToObj(call -> call(Ec2AsyncClient::describeVpcs))
+                .mapToObj(_ -> call(Ec2AsyncClient::describeVpcs))
                 .toArray(CompletableFuture[]::new))
         .join();
     assertThat(assumed()).as("for 20 calls at once").isEqualTo(1);
@@ -374,7 +374,7 @@ class AwsIdentitiesTest {
     return clients
         .prepare(BUILDER)
         .subscribeAsCompletionStage()
-        .thenCompose(ready -> call.apply(clients.ec2(BUILDER)));
+        .thenCompose(_ -> call.apply(clients.ec2(BUILDER)));
   }
 
   private static List<String> accounts(ProviderRun run) {

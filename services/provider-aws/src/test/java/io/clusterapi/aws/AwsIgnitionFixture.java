@@ -53,6 +53,6 @@ final class AwsIgnitionFixture extends AwsFixture {
         around
             .bootstrapData()
             .read(namespace, secret)
-            .map(usual -> data.getBytes(StandardCharsets.UTF_8));
+            .map(_ -> data.getBytes(StandardCharsets.UTF_8));
   }
 }

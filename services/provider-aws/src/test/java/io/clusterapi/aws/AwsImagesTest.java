@@ -30,7 +30,7 @@ class AwsImagesTest extends ImageContract<AwsFixture> {
 
   @Test
   void deprecatedDeletedAndEksImagesAreToldApart() throws Exception {
-    CloudImage first = list(query).images().get(0);
+    CloudImage first = list(query).images().getFirst();
     publish("aws/" + first.name() + "1", "{\"kubernetes\":\"v1.35.3\",\"deprecated\":true}");
 
     assertThat(list(query).images()).map(CloudImage::offered).containsExactly(false, true);

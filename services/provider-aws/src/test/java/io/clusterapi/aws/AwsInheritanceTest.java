@@ -143,7 +143,7 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
             ec2.describeNatGateways(r -> r.natGatewayIds(nat))
                 .join()
                 .natGateways()
-                .get(0)
+                .getFirst()
                 .stateAsString()
                 .equals("available"));
     routes("public", open, gateway, null);
@@ -235,7 +235,7 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
                     .tags(tag -> tag.key(OWNED).value("owned")))
         .join()
         .loadBalancers()
-        .get(0);
+        .getFirst();
   }
 
   /** Makes a listener, and returns its new target group. */
@@ -250,7 +250,7 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
                         .tags(tag -> tag.key(OWNED).value("owned")))
             .join()
             .targetGroups()
-            .get(0)
+            .getFirst()
             .targetGroupArn();
     elb.createListener(
             r ->
@@ -298,16 +298,16 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
                                 controlPlane ? "control-plane" : "node")))
             .join()
             .instances()
-            .get(0)
+            .getFirst()
             .instanceId();
     await(
         () ->
             ec2.describeInstances(r -> r.instanceIds(id))
                 .join()
                 .reservations()
-                .get(0)
+                .getFirst()
                 .instances()
-                .get(0)
+                .getFirst()
                 .state()
                 .nameAsString()
                 .equals("running"));

@@ -53,10 +53,10 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
     assertThat(sources(run, "lb")).containsExactly(network.vpc.ipv6.cidrBlock);
     var balancing = fixture.clients(cloud.simulator()).loadBalancing(AwsFixture.ACCOUNT);
     assertThat(
-            balancing.describeLoadBalancers().join().loadBalancers().get(0).ipAddressTypeAsString())
+            balancing.describeLoadBalancers().join().loadBalancers().getFirst().ipAddressTypeAsString())
         .isEqualTo("dualstack");
     assertThat(
-            balancing.describeTargetGroups().join().targetGroups().get(0).ipAddressTypeAsString())
+            balancing.describeTargetGroups().join().targetGroups().getFirst().ipAddressTypeAsString())
         .isEqualTo("ipv6");
     run.until(
         "the API server is behind the load balancer",
@@ -67,11 +67,11 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
     PoolRun pool = new PoolRun(run, AwsFixture.pool("workers"));
     pool.start(1);
     pool.untilRunning(1);
-    assertThat(pool.instances().get(0).getAddresses())
+    assertThat(pool.instances().getFirst().getAddresses())
         .anyMatch(one -> one.getAddress().startsWith("2001:db8:"));
     assertThat(fixture.ec2(run).describeInstances().join().reservations())
         .hasSize(3)
-        .allMatch(one -> one.instances().get(0).ipv6Address() != null);
+        .allMatch(one -> one.instances().getFirst().ipv6Address() != null);
     pool.delete();
 
     fixture
@@ -128,7 +128,7 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
         .describeRouteTables(r -> r.routeTableIds(table))
         .join()
         .routeTables()
-        .get(0)
+        .getFirst()
         .routes()
         .stream()
         .filter(route -> route.destinationIpv6CidrBlock() != null)
@@ -151,7 +151,7 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
         .describeSecurityGroups(r -> r.groupIds(id(run, PartKinds.group(role))))
         .join()
         .securityGroups()
-        .get(0)
+        .getFirst()
         .ipPermissions()
         .stream()
         .flatMap(rule -> rule.ipv6Ranges().stream())

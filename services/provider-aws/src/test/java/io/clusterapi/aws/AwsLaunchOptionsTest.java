@@ -74,7 +74,7 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
     assertThat(instance(run).blockDeviceMappings())
         .extracting(mapping -> mapping.deviceName())
         .containsExactly("/dev/xvda");
-    assertThat(ec2().describeVolumes(r -> {}).join().volumes())
+    assertThat(ec2().describeVolumes(_ -> {}).join().volumes())
         .extracting(volume -> volume.size())
         .containsExactly(40);
     run.delete();
@@ -88,7 +88,7 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
                 r -> r.instanceType("m5.large").availabilityZone(AwsFixture.ZONE).quantity(1))
             .join()
             .hostIds()
-            .get(0);
+            .getFirst();
     ProviderRun run =
         machine(
             spec -> {
@@ -238,7 +238,7 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
         run(edge, AwsFixture.template()),
         "spec.network.subnets[subnet-0123456789abcdef0].parentZoneName");
 
-    edge.getSpec().network.subnets.get(0).parentZoneName = null;
+    edge.getSpec().network.subnets.getFirst().parentZoneName = null;
     edge.getSpec().network.vpc.emptyRoutesDefaultVPCSecurityGroup = true;
     untilSaid(
         run(edge, AwsFixture.template()),
@@ -293,8 +293,8 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
         .describeInstances(r -> r.instanceIds(id))
         .join()
         .reservations()
-        .get(0)
+        .getFirst()
         .instances()
-        .get(0);
+        .getFirst();
   }
 }

@@ -157,7 +157,7 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
                 .describeTargetGroups(r -> r.targetGroupArns(group))
                 .join()
                 .targetGroups()
-                .get(0)
+                .getFirst()
                 .healthCheckPort())
         .isEqualTo("9346");
     assertThat(openPorts(run, "lb")).containsExactlyInAnyOrder(6443, 9345, 9346);
@@ -212,7 +212,7 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
         .describeLoadBalancers(r -> r.loadBalancerNames("demo-apiserver"))
         .join()
         .loadBalancerDescriptions()
-        .get(0)
+        .getFirst()
         .subnets();
   }
 
@@ -251,7 +251,7 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
           .describeLoadBalancers(r -> r.loadBalancerNames(id))
           .join()
           .loadBalancerDescriptions()
-          .get(0)
+          .getFirst()
           .listenerDescriptions()
           .stream()
           .filter(one -> one.listener().loadBalancerPort() == port)
@@ -263,7 +263,7 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
     elb.describeListenersPaginator(r -> r.loadBalancerArn(id))
         .listeners()
         .filter(listener -> listener.port() == port)
-        .subscribe(listener -> groups.add(listener.defaultActions().get(0).targetGroupArn()))
+        .subscribe(listener -> groups.add(listener.defaultActions().getFirst().targetGroupArn()))
         .join();
     return groups.stream()
         .flatMap(
@@ -284,7 +284,7 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
         .describeSecurityGroups(r -> r.groupIds(group))
         .join()
         .securityGroups()
-        .get(0)
+        .getFirst()
         .ipPermissions()
         .stream()
         .map(IpPermission::fromPort)

@@ -193,7 +193,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
     ProviderRun run = provisioned(AwsFixture.oneZone());
     String table = run.clusterParts().get(PartKinds.routeTable(false, AwsFixture.ZONE)).id();
     String wrong =
-        ec2().describeInternetGateways().join().internetGateways().get(0).internetGatewayId();
+        ec2().describeInternetGateways().join().internetGateways().getFirst().internetGatewayId();
     ec2().deleteRoute(r -> r.routeTableId(table).destinationCidrBlock("0.0.0.0/0")).join();
     freezeReads();
     ec2()
@@ -207,7 +207,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
                 .describeRouteTables(r -> r.routeTableIds(table))
                 .join()
                 .routeTables()
-                .get(0)
+                .getFirst()
                 .routes())
         .extracting(route -> route.natGatewayId())
         .contains(run.clusterParts().get(PartKinds.nat(AwsFixture.ZONE)).id());
@@ -344,7 +344,7 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
         .describeSecurityGroups(r -> r.groupIds(group))
         .join()
         .securityGroups()
-        .get(0)
+        .getFirst()
         .ipPermissions();
   }
 

@@ -122,7 +122,7 @@ class AwsOptionsTest {
             .describeLoadBalancers()
             .join()
             .loadBalancers()
-            .get(0);
+            .getFirst();
     assertThat(balancer.schemeAsString()).isEqualTo("internal");
     assertThat(balancer.availabilityZones())
         .extracting(zone -> zone.subnetId())
@@ -203,7 +203,7 @@ class AwsOptionsTest {
 
   private void leadToTheInternet(String vpc, String subnet) {
     String gateway =
-        ec2().createInternetGateway(r -> {}).join().internetGateway().internetGatewayId();
+        ec2().createInternetGateway(_ -> {}).join().internetGateway().internetGatewayId();
     ec2().attachInternetGateway(r -> r.internetGatewayId(gateway).vpcId(vpc)).join();
     String table = ec2().createRouteTable(r -> r.vpcId(vpc)).join().routeTable().routeTableId();
     ec2()
@@ -221,8 +221,8 @@ class AwsOptionsTest {
         .describeInstances(r -> r.filters(filter))
         .join()
         .reservations()
-        .get(0)
+        .getFirst()
         .instances()
-        .get(0);
+        .getFirst();
   }
 }

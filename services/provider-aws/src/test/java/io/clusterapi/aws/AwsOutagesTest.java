@@ -40,7 +40,7 @@ class AwsOutagesTest extends OnSimulator<AwsFixture> {
         () ->
             ec2()
                 .releaseAddress(r -> r.allocationId(address))
-                .handle((done, failure) -> failure == null)
+                .handle((_, failure) -> failure == null)
                 .join());
     run.until(
         "another gateway is ready",

@@ -138,7 +138,7 @@ class AwsPlacementTest extends OnSimulator<AwsFixture> {
     String subnet = network.subnet('a');
     AWSCluster cluster = network.cluster("inner");
     cluster.getSpec().network.vpc.cidrBlock = "10.0.0.0/16";
-    SubnetSpec entry = cluster.getSpec().network.subnets.get(0);
+    SubnetSpec entry = cluster.getSpec().network.subnets.getFirst();
     entry.resourceID = subnet;
     entry.availabilityZone = C;
     entry.routeTableId = "rtb-0a11";
@@ -160,7 +160,7 @@ class AwsPlacementTest extends OnSimulator<AwsFixture> {
   void hostsTakeTheFirstListedSubnetThatIsNotForPods() {
     List<String> ids = Stream.generate(() -> network.subnet('a')).limit(3).sorted().toList();
     AWSCluster cluster = network.cluster(ids.get(0), ids.get(2), ids.get(1));
-    cluster.getSpec().network.subnets.get(0).tags =
+    cluster.getSpec().network.subnets.getFirst().tags =
         Map.of(NetworkSpec.ASSOCIATION, NetworkSpec.FOR_PODS);
 
     ProviderRun run = provisioned(cluster, AwsFixture.template());

@@ -120,7 +120,7 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
                         + "', notificationTargetARN: 'arn:aws:sqs:eu-central-1:123456789012:ends'")));
     pool.untilRunning(1);
     String name = group().autoScalingGroupName();
-    Instance first = group().instances().get(0);
+    Instance first = group().instances().getFirst();
     assertThat(first.lifecycleStateAsString()).isEqualTo("Pending:Wait");
     complete("start", first.instanceId());
     scaling()
@@ -188,12 +188,12 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
     pool.bootstrap("data-1", "first");
     pool.untilApplied();
     assertThat(configs()).isEqualTo(first);
-    assertThat(content(first.get(0))).contains("next-token");
+    assertThat(content(first.getFirst())).contains("next-token");
 
     pool.bootstrap("data-2", "second");
     run.until("the instance is outdated", () -> pool.outdated().size() == 1);
     assertThat(configs()).hasSize(2);
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
     pool.untilRunning(1);
     run.until("the first config is gone", () -> configs().size() == 1);
     assertThat(configs()).isNotEqualTo(first);
@@ -317,7 +317,7 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
         .describeAutoScalingGroups(r -> r.autoScalingGroupNames(name))
         .join()
         .autoScalingGroups()
-        .get(0);
+        .getFirst();
   }
 
   private AutoScalingAsyncClient scaling() {

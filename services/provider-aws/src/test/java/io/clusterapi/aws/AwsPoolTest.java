@@ -34,7 +34,7 @@ class AwsPoolTest extends PoolContract<AwsFixture> {
 
     setCapacity(2);
     pool.untilRunning(2);
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
     pool.untilRunning(2);
     assertThat(pool.report().orElseThrow().getCapacity()).isEqualTo(2);
 
@@ -80,12 +80,12 @@ class AwsPoolTest extends PoolContract<AwsFixture> {
     pool.untilRunning(1);
 
     Instance instance =
-        fixture.ec2(run).describeInstances().join().reservations().get(0).instances().get(0);
+        fixture.ec2(run).describeInstances().join().reservations().getFirst().instances().getFirst();
     assertThat(instance.instanceLifecycleAsString()).isEqualTo("spot");
     assertThat(instance.tags()).anyMatch(tag -> tag.key().equals("cost"));
     assertThat(instance.securityGroups()).hasSize(2);
     assertThat(group().tags()).anyMatch(tag -> tag.key().equals("cost"));
-    assertThat(pool.instances().get(0).getVersion()).isEqualTo("v1.35.3");
+    assertThat(pool.instances().getFirst().getVersion()).isEqualTo("v1.35.3");
     assertThat(pool.report().orElseThrow().getReady().getStatus()).isEqualTo(ConditionStatus.TRUE);
     assertThat(run.object(AWSMachinePool.class, "workers").getSpec().providerIDList)
         .isEqualTo(pool.ids());
@@ -177,7 +177,7 @@ class AwsPoolTest extends PoolContract<AwsFixture> {
             .describeLaunchTemplates(r -> r.launchTemplateIds(template))
             .join()
             .launchTemplates()
-            .get(0)
+            .getFirst()
             .tags()
             .stream()
             .map(tag -> tag.key() + "=" + tag.value())
@@ -199,7 +199,7 @@ class AwsPoolTest extends PoolContract<AwsFixture> {
   }
 
   private AutoScalingGroup group() {
-    return scaling().describeAutoScalingGroups().join().autoScalingGroups().get(0);
+    return scaling().describeAutoScalingGroups().join().autoScalingGroups().getFirst();
   }
 
   private AutoScalingAsyncClient scaling() {

@@ -74,7 +74,7 @@ class AwsRetaggingTest extends OnSimulator<AwsFixture> {
         .subscribe(
             tag ->
                 found
-                    .computeIfAbsent(tag.resourceId(), id -> new HashMap<>())
+                    .computeIfAbsent(tag.resourceId(), _ -> new HashMap<>())
                     .put(tag.key(), tag.value()))
         .join();
     found.values().removeIf(tags -> !tags.containsKey(AwsTags.OWNER_UID));

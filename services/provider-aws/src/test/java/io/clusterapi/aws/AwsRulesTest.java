@@ -106,7 +106,7 @@ class AwsRulesTest extends OnSimulator<AwsFixture> {
             .describeTargetGroups()
             .join()
             .targetGroups()
-            .get(0);
+            .getFirst();
     assertThat(group.healthCheckProtocol()).isEqualTo(ProtocolEnum.TCP);
     run.delete();
   }
@@ -226,7 +226,7 @@ class AwsRulesTest extends OnSimulator<AwsFixture> {
             .groupId();
     run.until("it runs", () -> run.provisioned("w-0"));
     var instance =
-        ec2(AwsFixture.ACCOUNT).describeInstances().join().reservations().get(0).instances().get(0);
+        ec2(AwsFixture.ACCOUNT).describeInstances().join().reservations().getFirst().instances().getFirst();
     assertThat(instance.subnetId())
         .isEqualTo(run.clusterParts().get(PartKinds.subnet(false, "eu-central-1b")).id());
     assertThat(instance.securityGroups()).extracting(group -> group.groupId()).contains(office);
@@ -301,7 +301,7 @@ class AwsRulesTest extends OnSimulator<AwsFixture> {
         .describeLoadBalancers()
         .join()
         .loadBalancers()
-        .get(0);
+        .getFirst();
   }
 
   private String vpc() {
@@ -323,7 +323,7 @@ class AwsRulesTest extends OnSimulator<AwsFixture> {
   private void leadToTheInternet(String vpc, List<String> subnets) {
     Ec2AsyncClient ec2 = ec2(AwsFixture.ACCOUNT);
     String gateway =
-        ec2.createInternetGateway(r -> {}).join().internetGateway().internetGatewayId();
+        ec2.createInternetGateway(_ -> {}).join().internetGateway().internetGatewayId();
     ec2.attachInternetGateway(r -> r.internetGatewayId(gateway).vpcId(vpc)).join();
     String table = ec2.createRouteTable(r -> r.vpcId(vpc)).join().routeTable().routeTableId();
     ec2.createRoute(r -> r.routeTableId(table).destinationCidrBlock("0.0.0.0/0").gatewayId(gateway))

@@ -39,7 +39,7 @@ class AwsSecondBalancerTest extends OnSimulator<AwsFixture> {
     run.provision("cp-1", true, "");
     second.awaitTargets(6443, "cp-0", "cp-1");
 
-    var made = elb().describeLoadBalancers(r -> r.names("second")).join().loadBalancers().get(0);
+    var made = elb().describeLoadBalancers(r -> r.names("second")).join().loadBalancers().getFirst();
     assertThat(made.schemeAsString()).isEqualTo(scheme).isEqualTo(second.status().scheme);
     assertThat(made.securityGroups()).containsExactly(id("group-apiserver-lb"));
     assertThat(made.availabilityZones().stream().map(zone -> zone.subnetId()))
@@ -67,7 +67,7 @@ class AwsSecondBalancerTest extends OnSimulator<AwsFixture> {
     second.declare(
         "{name: second, preserveClientIP: true, additionalListeners: [{port: 9345}], ingressRules: [{description: a, protocol: tcp, fromPort: 9345, toPort: 9345, cidrBlocks: [10.0.0.0/8]}]}");
     second.awaitTargets(9345, "cp-0");
-    String nat = second.cluster().getStatus().networkStatus.natGatewaysIPs.get(0);
+    String nat = second.cluster().getStatus().networkStatus.natGatewaysIPs.getFirst();
     assertThat(open("apiserver-lb")).containsOnly("9345 10.0.0.0/8", "6443 " + nat + "/32");
     assertThat(open("lb")).containsOnly("6443 10.0.0.0/16", "6443 0.0.0.0/0", "9345 0.0.0.0/0");
 
@@ -184,7 +184,7 @@ class AwsSecondBalancerTest extends OnSimulator<AwsFixture> {
             .describeSecurityGroups(r -> r.groupIds(id("group-" + role)))
             .join()
             .securityGroups()
-            .get(0);
+            .getFirst();
     return group.ipPermissions().stream()
         .flatMap(
             rule -> rule.ipRanges().stream().map(range -> rule.fromPort() + " " + range.cidrIp()))

@@ -235,7 +235,7 @@ class AwsServicesTest extends OnSimulator<AwsFixture> {
   private ProviderRun inExistingNetwork() {
     String vpc = ec2().createVpc(r -> r.cidrBlock("10.9.0.0/16")).join().vpc().vpcId();
     String gateway =
-        ec2().createInternetGateway(r -> {}).join().internetGateway().internetGatewayId();
+        ec2().createInternetGateway(_ -> {}).join().internetGateway().internetGatewayId();
     ec2().attachInternetGateway(r -> r.internetGatewayId(gateway).vpcId(vpc)).join();
     SubnetSpec subnet = new SubnetSpec();
     subnet.id =

@@ -83,7 +83,7 @@ class AwsSubnetsTest extends OnSimulator<AwsFixture> {
     pool.untilApplied();
 
     var scaling = fixture.clients(cloud.simulator()).autoScaling(AwsFixture.ACCOUNT);
-    var group = scaling.describeAutoScalingGroups().join().autoScalingGroups().get(0);
+    var group = scaling.describeAutoScalingGroups().join().autoScalingGroups().getFirst();
     assertThat(group.vpcZoneIdentifier().split(","))
         .containsExactlyInAnyOrder(
             entry(run, "nodes-a").resourceID, entry(run, "second-a").resourceID);
@@ -111,7 +111,7 @@ class AwsSubnetsTest extends OnSimulator<AwsFixture> {
         .extracting(entry -> entry.ipv6CidrBlock)
         .doesNotHaveDuplicates();
     assertThat(entry(run, "nodes-a").ipv6CidrBlock)
-        .isEqualTo(after.ipv6CidrBlockAssociationSet().get(0).ipv6CidrBlock());
+        .isEqualTo(after.ipv6CidrBlockAssociationSet().getFirst().ipv6CidrBlock());
     assertThat(wayOut(run, "nodes-b")).isEqualTo(entry(run, "edge-b").natGatewayId);
     assertThat(stored(run).getStatus().networkStatus.apiServerElb.availabilityZones).hasSize(2);
     assertThat(
@@ -120,7 +120,7 @@ class AwsSubnetsTest extends OnSimulator<AwsFixture> {
                 .describeVpcs(r -> r.vpcIds(after.vpcId()))
                 .join()
                 .vpcs()
-                .get(0)
+                .getFirst()
                 .cidrBlockAssociationSet())
         .hasSize(1);
 
@@ -234,7 +234,7 @@ class AwsSubnetsTest extends OnSimulator<AwsFixture> {
         .describeSubnets(r -> r.subnetIds(entry(run, id).resourceID))
         .join()
         .subnets()
-        .get(0);
+        .getFirst();
   }
 
   private static Map<String, String> tags(Subnet subnet) {
@@ -250,7 +250,7 @@ class AwsSubnetsTest extends OnSimulator<AwsFixture> {
             .describeRouteTables(r -> r.routeTableIds(subnet.routeTableId))
             .join()
             .routeTables()
-            .get(0);
+            .getFirst();
     assertThat(table.associations())
         .extracting(one -> one.subnetId())
         .isEqualTo(List.of(subnet.resourceID));

@@ -76,9 +76,9 @@ class AwsTokensTest extends OnSimulator<AwsFixture> {
             .describeInstances(r -> r.instanceIds(other))
             .join()
             .reservations()
-            .get(0)
+            .getFirst()
             .instances()
-            .get(0)
+            .getFirst()
             .imageId();
     String subnet = run.clusterParts().get("subnet-private-" + AwsFixture.ZONE).id();
     return ec2()
@@ -97,7 +97,7 @@ class AwsTokensTest extends OnSimulator<AwsFixture> {
                             .build()))
         .join()
         .instances()
-        .get(0)
+        .getFirst()
         .instanceId();
   }
 

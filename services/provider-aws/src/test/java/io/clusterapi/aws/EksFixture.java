@@ -70,7 +70,7 @@ class EksFixture extends AwsFixture {
     all.addAll(
         EksDrivers.all(
             new AwsCalls(clients(around.simulator()), around.limiter()),
-            (name, namespace) -> Uni.createFrom().item(regionsOfNamesakes),
+            (_, _) -> Uni.createFrom().item(regionsOfNamesakes),
             around.secrets(),
             WORKLOADS,
             around.blocking(),

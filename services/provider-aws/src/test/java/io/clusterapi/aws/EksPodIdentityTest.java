@@ -73,7 +73,7 @@ class EksPodIdentityTest extends OnEks {
   void anAssociationIsCreatedChangedAndRemovedThoughAnswersAreLost() {
     faults(once("eks:CreatePodIdentityAssociation", Fault.Kind.FAIL_AFTER));
     ProviderRun run = ready(declare(POD_ROLE, "targetRoleARN: '" + TARGET + "'"));
-    PodIdentityAssociation created = list(run).get(0);
+    PodIdentityAssociation created = list(run).getFirst();
     assertThat(List.of(created.namespace(), created.serviceAccount(), created.roleArn()))
         .containsExactly("default", "app", POD_ROLE);
     assertThat(created.targetRoleArn()).isEqualTo(TARGET);
@@ -87,7 +87,7 @@ class EksPodIdentityTest extends OnEks {
     faults(once("eks:UpdatePodIdentityAssociation", Fault.Kind.FAIL_AFTER));
     edit(run, declare(other, "") + ", additionalTags: {cost: '7'}");
     settle(run);
-    PodIdentityAssociation changed = list(run).get(0);
+    PodIdentityAssociation changed = list(run).getFirst();
     assertThat(changed.roleArn()).isEqualTo(other);
     assertThat(changed.targetRoleArn()).isNull();
     assertThat(changed.tags()).containsEntry("cost", "7");
@@ -107,14 +107,14 @@ class EksPodIdentityTest extends OnEks {
   @Test
   void manualChangesAreReverted() {
     ProviderRun run = ready(declare(POD_ROLE, ""));
-    String id = list(run).get(0).associationId();
+    String id = list(run).getFirst().associationId();
 
     fixture
         .eks(run)
         .updatePodIdentityAssociation(
             r -> r.clusterName(NAME).associationId(id).targetRoleArn(TARGET))
         .join();
-    run.until("the target role is removed", () -> list(run).get(0).targetRoleArn() == null);
+    run.until("the target role is removed", () -> list(run).getFirst().targetRoleArn() == null);
 
     deleteManually(run, id);
     run.until("it exists again", () -> count("eks-pod-identity") == 1);
@@ -146,7 +146,7 @@ class EksPodIdentityTest extends OnEks {
 
     edit(run, declare(POD_ROLE, ""));
     untilSaid(run, "default/app already has an association");
-    deleteManually(run, before.get(0).associationId());
+    deleteManually(run, before.getFirst().associationId());
     settle(run);
     assertThat(list(run)).extracting(PodIdentityAssociation::roleArn).containsExactly(POD_ROLE);
   }

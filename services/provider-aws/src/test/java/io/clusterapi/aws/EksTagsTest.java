@@ -101,9 +101,9 @@ class EksTagsTest extends OnSimulator<NodeGroupFixture> {
                 .describeInstances(r -> r.instanceIds(added.replaceFirst(".*/", "")))
                 .join()
                 .reservations()
-                .get(0)
+                .getFirst()
                 .instances()
-                .get(0)
+                .getFirst()
                 .tags())
         .extracting(tag -> tag.key() + "=" + tag.value())
         .contains("stage=two")
@@ -115,7 +115,7 @@ class EksTagsTest extends OnSimulator<NodeGroupFixture> {
   }
 
   private String scalingGroup(ProviderRun run) {
-    return fixture.describe(run, "group").resources().autoScalingGroups().get(0).name();
+    return fixture.describe(run, "group").resources().autoScalingGroups().getFirst().name();
   }
 
   private Map<String, Map<String, String>> readAll(ProviderRun run) {
@@ -152,7 +152,7 @@ class EksTagsTest extends OnSimulator<NodeGroupFixture> {
             .describeAutoScalingGroups(r -> r.autoScalingGroupNames(scalingGroup(run)))
             .join()
             .autoScalingGroups()
-            .get(0)
+            .getFirst()
             .tags()
             .stream()
             .collect(Collectors.toMap(tag -> tag.key(), tag -> tag.value())));

@@ -74,8 +74,8 @@ class EksTest extends OnEks {
 
     try (KubernetesClient api = connect(secret(run, "demo-kubeconfig").orElseThrow())) {
       await().until(() -> !api.nodes().list().getItems().isEmpty());
-      var node = api.nodes().list().getItems().get(0);
-      assertThat(node.getSpec().getProviderID()).isEqualTo(pool.ids().get(0));
+      var node = api.nodes().list().getItems().getFirst();
+      assertThat(node.getSpec().getProviderID()).isEqualTo(pool.ids().getFirst());
       assertThat(node.getMetadata().getLabels()).containsEntry("team", "a");
       var sets = api.apps().daemonSets().inNamespace("kube-system");
       assertThat(sets.withName("kube-proxy").get()).isNull();
@@ -86,7 +86,7 @@ class EksTest extends OnEks {
                   .getTemplate()
                   .getSpec()
                   .getContainers()
-                  .get(0)
+                  .getFirst()
                   .getEnv())
           .extracting(EnvVar::getName)
           .containsExactly("WARM_ENI_TARGET", "ENABLE_PREFIX_DELEGATION");
@@ -180,7 +180,7 @@ class EksTest extends OnEks {
   private static List<EnvVar> readCniEnvironment(ProviderRun run) {
     try (KubernetesClient api = connect(secret(run, "demo-kubeconfig").orElseThrow())) {
       var set = api.apps().daemonSets().inNamespace("kube-system").withName("aws-node").get();
-      return set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv();
+      return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv();
     }
   }
 

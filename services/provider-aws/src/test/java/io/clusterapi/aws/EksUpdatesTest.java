@@ -37,7 +37,7 @@ class EksUpdatesTest extends OnEks {
     ProviderRun run =
         ready(
             "addons: [{name: coredns, version: v1.11.4-eksbuild.2}, {name: kube-proxy, version: v1.35.0-eksbuild.2}]");
-    assertThat(plane(run).getStatus().addons.get(0).status).isEqualTo("DEGRADED");
+    assertThat(plane(run).getStatus().addons.getFirst().status).isEqualTo("DEGRADED");
     faults(fault("eks:Update*", Fault.Kind.FAIL_AFTER, 0.5, 1));
 
     edit(
@@ -56,7 +56,7 @@ class EksUpdatesTest extends OnEks {
     assertThat(cluster.version()).isEqualTo("1.36");
     assertThat(cluster.accessConfig().authenticationModeAsString()).isEqualTo("API");
     assertThat(cluster.resourcesVpcConfig().publicAccessCidrs()).containsExactly("192.0.2.0/24");
-    assertThat(cluster.logging().clusterLogging().get(0).typesAsStrings()).containsExactly("audit");
+    assertThat(cluster.logging().clusterLogging().getFirst().typesAsStrings()).containsExactly("audit");
     assertThat(cluster.encryptionConfig()).hasSize(1);
     assertThat(cluster.upgradePolicy().supportTypeAsString()).isEqualTo("STANDARD");
     assertThat(cluster.tags())

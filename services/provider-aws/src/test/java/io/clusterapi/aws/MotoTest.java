@@ -64,7 +64,7 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
 
     @Override
     BootstrapData bootstrapData(Surroundings around) {
-      return (namespace, secret) ->
+      return (_, _) ->
           Uni.createFrom()
               .item(AwsIgnitionFixture.config("2.3.0").getBytes(StandardCharsets.UTF_8));
     }
@@ -204,7 +204,7 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     run.until(
         "the group exists", () -> pool.parts().ready(PartKinds.KEY_SCALING_GROUP).isPresent());
     var scaling = aws().autoScaling(AwsFixture.ACCOUNT);
-    var before = scaling.describeAutoScalingGroups().join().autoScalingGroups().get(0);
+    var before = scaling.describeAutoScalingGroups().join().autoScalingGroups().getFirst();
     String name = before.autoScalingGroupName();
     assertThat(before.vpcZoneIdentifier())
         .isEqualTo(run.clusterParts().get(PartKinds.subnet(true, AwsFixture.ZONE)).id());
@@ -219,7 +219,7 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     AWSMachinePool without = EksFixture.admit(AWSMachinePool.class, "workers", plain.formatted(""));
     pool.edit(AWSMachinePool.class, next -> next.setSpec(without.getSpec()));
     pool.untilApplied();
-    var after = scaling.describeAutoScalingGroups().join().autoScalingGroups().get(0);
+    var after = scaling.describeAutoScalingGroups().join().autoScalingGroups().getFirst();
     assertThat(after.vpcZoneIdentifier()).isNotEqualTo(before.vpcZoneIdentifier());
     assertThat(after.mixedInstancesPolicy()).isNull();
     assertThat(after.tags()).noneMatch(tag -> tag.key().equals("old"));
@@ -290,7 +290,7 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
         s3.listObjectsV2(r -> r.bucket(bucket).prefix("namespaces/default/node/"))
             .join()
             .contents()
-            .get(0)
+            .getFirst()
             .key();
     assertThat(
             s3.getObject(r -> r.bucket(bucket).key(key), AsyncResponseTransformer.toBytes())
@@ -315,7 +315,7 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
         () ->
             s3.getBucketPolicy(r -> r.bucket(bucket))
                 .handle(
-                    (answer, absent) -> answer != null && answer.policy().contains("role/others"))
+                    (answer, _) -> answer != null && answer.policy().contains("role/others"))
                 .join());
     allowPlainHttp();
     run.delete();

@@ -131,7 +131,7 @@ class NamesakesTest extends OnSimulator<EksFixture> {
 
   @Test
   void aFormerOwnerDeletesNoAddonOfTheNextClusterOfThatName() {
-    ProviderRun run = provisioned(fixture.declared().get(0), AwsFixture.template());
+    ProviderRun run = provisioned(fixture.declared().getFirst(), AwsFixture.template());
     run.until("the add-on is ready", () -> isReady(run, "addon-vpc-cni"));
     PartState addon = run.clusterParts().get("addon-vpc-cni");
     PartOwner former = new PartOwner("former", "AWSManagedControlPlane", "other", "demo", "demo");

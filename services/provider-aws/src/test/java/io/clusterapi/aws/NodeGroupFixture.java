@@ -29,7 +29,7 @@ class NodeGroupFixture extends EksFixture {
 
   @Override
   BootstrapData bootstrapData(Surroundings around) {
-    return (namespace, secret) -> Uni.createFrom().item(USER_DATA.getBytes(StandardCharsets.UTF_8));
+    return (_, _) -> Uni.createFrom().item(USER_DATA.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

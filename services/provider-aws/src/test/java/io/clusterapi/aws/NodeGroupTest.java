@@ -96,7 +96,7 @@ class NodeGroupTest extends PoolContract<NodeGroupFixture> {
     assertThat(group.scalingConfig().maxSize()).isEqualTo(5);
     assertThat(group.updateConfig().maxUnavailablePercentage()).isEqualTo(50);
     assertThat(group.nodeRepairConfig().enabled()).isTrue();
-    assertThat(pool.instances().get(0).getVersion()).isEqualTo("v1.34.2");
+    assertThat(pool.instances().getFirst().getVersion()).isEqualTo("v1.34.2");
 
     pool.edit(
         AWSManagedMachinePool.class,

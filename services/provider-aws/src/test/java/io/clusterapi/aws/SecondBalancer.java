@@ -65,7 +65,7 @@ record SecondBalancer(ProviderRun run, AwsClients clients) {
         .join();
     return listeners.stream()
         .filter(listener -> listener.port() == port)
-        .map(listener -> listener.defaultActions().get(0).targetGroupArn())
+        .map(listener -> listener.defaultActions().getFirst().targetGroupArn())
         .map(group -> elb.describeTargetHealth(r -> r.targetGroupArn(group)).join())
         .flatMap(answer -> answer.targetHealthDescriptions().stream())
         .filter(one -> !"draining".equals(one.targetHealth().stateAsString()))

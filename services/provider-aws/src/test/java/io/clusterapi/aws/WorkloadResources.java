@@ -83,7 +83,7 @@ record WorkloadResources(AwsClients clients, ProviderRun run) {
                 r -> r.name(name).type("network").subnets(subnet()).tags(tags(tags)))
             .join()
             .loadBalancers()
-            .get(0)
+            .getFirst()
             .loadBalancerArn();
     String targets = targetGroup(name, Map.of("team", "shop"));
     v2().createListener(
@@ -101,7 +101,7 @@ record WorkloadResources(AwsClients clients, ProviderRun run) {
             r -> r.name(name).protocol("TCP").port(30080).vpcId(vpc()).tags(tags(tags)))
         .join()
         .targetGroups()
-        .get(0)
+        .getFirst()
         .targetGroupArn();
   }
 

@@ -19,7 +19,7 @@ class AzureCapacityTest extends OnSimulator<AzureFixture> {
 
   private ProviderRun withTemplateOf(String size) {
     List<HasMetadata> objects = fixture.declared();
-    ((AzureMachineTemplate) objects.get(objects.size() - 1)).getSpec().template.spec.vmSize = size;
+    ((AzureMachineTemplate) objects.getLast()).getSpec().template.spec.vmSize = size;
     return provisioned(objects.toArray(HasMetadata[]::new));
   }
 

@@ -103,7 +103,7 @@ Microsoft.Network/locations/usages/read | quota
             patch.formatted("ClusterAPI-f72ceb4f-5159-4c26-a0fe-2ea738f0d019"));
 
     assertFailed(findings, "AzureMachineTemplate spec.template.spec." + field, found);
-    assertThat(findings.get(0).remedy()).contains(advice).doesNotContain("_v3", "_v4");
+    assertThat(findings.getFirst().remedy()).contains(advice).doesNotContain("_v3", "_v4");
   }
 
   @Test

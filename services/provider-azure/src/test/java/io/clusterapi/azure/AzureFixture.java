@@ -288,7 +288,7 @@ public class AzureFixture implements PoolFixture {
     ((AzureMachineTemplate) pinned.get(2)).getSpec().template.spec.failureDomain = "2";
     return Optional.of(
         new Zones(
-            (run, machine) ->
+            (_, machine) ->
                 AzureCalls.get(
                         calls,
                         ACCOUNT,

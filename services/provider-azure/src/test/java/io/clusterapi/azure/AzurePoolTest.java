@@ -39,7 +39,7 @@ class AzurePoolTest extends PoolContract<AzureFixture> {
     pool.untilRunning(2);
     pool.bootstrap("data-1", "first");
     run.until("the model has the new token", () -> scaleSet().toString().contains("data-1"));
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
     assertThat(pool.report().orElseThrow().getCapacity()).isEqualTo(2);
     pool.untilRunning(2);
 
@@ -96,13 +96,13 @@ class AzurePoolTest extends PoolContract<AzureFixture> {
     pool.edit(AzureMachinePool.class, next -> next.getSpec().template.vmSize = "Standard_None");
     pool.untilSaid(
         "spec.template.vmSize Standard_None: the region westeurope does not offer this VM size");
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
 
     pool.edit(AzureMachinePool.class, next -> next.getSpec().template.vmSize = "Standard_D2s_v3");
     pool.change(request -> request.getLaunch().setVersion("v1.99.0"));
     pool.untilSaid("GalleryImageNotFound");
     assertThat(pool.outdated()).isEmpty();
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
     assertThat(pool.started()).isEqualTo(2);
   }
 

@@ -65,7 +65,7 @@ class AzureWindowsTest extends OnSimulator<AzureFixture> {
         .doesNotContain("Password");
     assertThat(host(run).at("/properties/osProfile/computerName").asText())
         .isEqualTo(host(run).path("name").asText())
-        .isEqualTo(run.machine(WORKER).getAddresses().get(0).getAddress());
+        .isEqualTo(run.machine(WORKER).getAddresses().getFirst().getAddress());
     assertThat(run.object(AzureMachineTemplate.class, "demo").getStatus().nodeInfo.operatingSystem)
         .isEqualTo("windows");
   }

@@ -332,7 +332,7 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
   void anIdentityThatNoLongerAllowsTheNamespaceMakesNoMachine() {
     ProviderRun run = declared(AzureFixture.IDENTITY);
     run.until("the cluster is provisioned", () -> run.cluster().getProvisioned());
-    run.snapshot().list(AzureClusterIdentity.class).get(0).getSpec().allowedNamespaces = null;
+    run.snapshot().list(AzureClusterIdentity.class).getFirst().getSpec().allowedNamespaces = null;
     run.provision("cp-0", true, "");
     run.until(
         "the machine says so",

@@ -104,7 +104,7 @@ class ExistingNetworkTest extends OnSimulator<AzureFixture> {
         inCampus(PLAIN.replace("\"vnet\"", "\"apiServerLB\":{\"type\":\"Internal\"},\"vnet\""));
     untilSaid(run, "LoadBalancersReady", "10.0.0.100");
 
-    edit(run, network -> network.apiServerLB.frontendIPs.get(0).privateIP = "192.168.0.9");
+    edit(run, network -> network.apiServerLB.frontendIPs.getFirst().privateIP = "192.168.0.9");
     untilReady(run);
 
     String id = ArmType.DNS_RECORD.id(AzureFixture.SUBSCRIPTION, "demo", "demo.capz.io/apiserver");
@@ -168,20 +168,20 @@ class ExistingNetworkTest extends OnSimulator<AzureFixture> {
         """
                 .formatted(other));
     untilReady(run);
-    assertThat(network(run).subnets.get(0).routeTable.id).isEqualTo(other);
+    assertThat(network(run).subnets.getFirst().routeTable.id).isEqualTo(other);
 
     edit(
         run,
         network -> {
-          SubnetSpec subnet = network.subnets.get(0);
+          SubnetSpec subnet = network.subnets.getFirst();
           subnet.routeTable.name = "next";
           subnet.natGateway.name = "next";
           subnet.natGateway.ip.name = "next";
         });
     untilReady(run);
 
-    assertThat(network(run).subnets.get(0).routeTable.id).isEqualTo(other);
-    assertThat(network(run).subnets.get(0).natGateway.id).endsWith("/next");
+    assertThat(network(run).subnets.getFirst().routeTable.id).isEqualTo(other);
+    assertThat(network(run).subnets.getFirst().natGateway.id).endsWith("/next");
   }
 
   private List<String> namesLeft() {

@@ -64,7 +64,7 @@ class RemovedValuesTest extends OnSimulator<AzureFixture> {
         Mapper.copy(run.object(AzureCluster.class, AzureFixture.NAME), AzureCluster.class);
     next.getSpec().additionalTags = null;
     next.getSpec().networkSpec.additionalAPIServerLBPorts = null;
-    var all = next.getSpec().networkSpec.subnets.get(0);
+    var all = next.getSpec().networkSpec.subnets.getFirst();
     all.serviceEndpoints = null;
     var ssh = all.securityGroup.securityRules.get(1);
     ssh.destinationPorts = "22";

@@ -30,7 +30,7 @@ class ScaleSetLimitsTest extends OnSimulator<AzureFixture> {
     ProviderRun run = cluster();
     PoolRun pool = running(run, "workers");
     // The pool does not grow while a release is open, so it is observed again and again.
-    String gone = pool.ids().get(0).replaceFirst("[0-9]+$", "99");
+    String gone = pool.ids().getFirst().replaceFirst("[0-9]+$", "99");
     pool.change(request -> request.setCapacity(2).setReleased(List.of(gone)));
     pool.untilApplied();
     int before = lists();

@@ -57,7 +57,7 @@ class SizeCapabilitiesTest extends OnSimulator<AzureFixture> {
 
   @Test
   void networkingIsAcceleratedIfTheSizeSupportsIt() {
-    ProviderRun run = machine("Standard_D2s_v3", "", spec -> {});
+    ProviderRun run = machine("Standard_D2s_v3", "", _ -> {});
     run.until("it runs", () -> run.provisioned("worker-0"));
     assertThat(accelerated()).isTrue();
     run.tick();
@@ -67,7 +67,7 @@ class SizeCapabilitiesTest extends OnSimulator<AzureFixture> {
 
   @Test
   void networkingIsNotAcceleratedIfTheSizeDoesNotSupportIt() {
-    ProviderRun run = machine("Standard_B2s", "", spec -> {});
+    ProviderRun run = machine("Standard_B2s", "", _ -> {});
     run.until("it runs", () -> run.provisioned("worker-0"));
     assertThat(accelerated()).isFalse();
     run.delete();
@@ -79,7 +79,7 @@ class SizeCapabilitiesTest extends OnSimulator<AzureFixture> {
         machine(
             "Standard_D2s_v3",
             "",
-            spec -> spec.networkInterfaces.get(0).acceleratedNetworking = false);
+            spec -> spec.networkInterfaces.getFirst().acceleratedNetworking = false);
     run.until("it runs", () -> run.provisioned("worker-0"));
     assertThat(accelerated()).isFalse();
     run.delete();

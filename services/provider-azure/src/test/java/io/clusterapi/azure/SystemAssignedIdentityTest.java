@@ -61,7 +61,7 @@ class SystemAssignedIdentityTest extends OnSimulator<AzureFixture> {
     assertAssigned(ArmType.MACHINE, "w-0", GROUP, READER);
 
     AzureCalls.delete(
-        fixture.calls(), AzureFixture.ACCOUNT, ArmType.ROLE_ASSIGNMENT, assignments().get(0));
+        fixture.calls(), AzureFixture.ACCOUNT, ArmType.ROLE_ASSIGNMENT, assignments().getFirst());
     run.during(Duration.ofMinutes(11));
     run.until("it is assigned again", () -> count(TYPE) == 1);
     assertAssigned(ArmType.MACHINE, "w-0", GROUP, READER);
@@ -140,7 +140,7 @@ class SystemAssignedIdentityTest extends OnSimulator<AzureFixture> {
 
   private void assertAssigned(ArmType hostType, String host, String scope, String role) {
     assertThat(assignments()).hasSize(1);
-    JsonNode assigned = read(ArmType.ROLE_ASSIGNMENT, assignments().get(0)).path("properties");
+    JsonNode assigned = read(ArmType.ROLE_ASSIGNMENT, assignments().getFirst()).path("properties");
     JsonNode owner = read(hostType, hostType.id(AzureFixture.SUBSCRIPTION, "demo", host));
     assertThat(assigned.path("principalId")).isEqualTo(owner.at("/identity/principalId"));
     assertThat(assigned.path("scope").asText()).isEqualTo(scope);

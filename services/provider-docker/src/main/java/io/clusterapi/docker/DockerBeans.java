@@ -106,7 +106,7 @@ public class DockerBeans {
   @Singleton
   CloudCheck check(Engine engine, DockerSettingsMapping settings) {
     return new CloudCheck(
-        new DockerCheck(), (snapshot, secrets) -> new DockerReader(engine, forDrivers(settings)));
+        new DockerCheck(), (_, _) -> new DockerReader(engine, forDrivers(settings)));
   }
 
   private static DockerSettings forDrivers(DockerSettingsMapping settings) {

@@ -28,7 +28,7 @@ class DockerCheckTest extends CheckContract<DockerFixture> {
             pull, "node:{version}", "haproxy:2", Subnet.parse("10.213.0.0/16").orElseThrow());
     return new CloudCheck(
         new DockerCheck(),
-        (snapshot, secrets) -> new DockerReader(fixture.engine(around), settings));
+        (_, _) -> new DockerReader(fixture.engine(around), settings));
   }
 
   @ParameterizedTest

@@ -62,8 +62,8 @@ final class DockerFixture implements PoolFixture {
         new DockerSettings(
             pull, "node:{version}", "haproxy:2", Subnet.parse("10.213.0.0/16").orElseThrow()),
         around.bootstrapData(),
-        (namespace, cluster, names, providerId) -> {
-          nodes.put(names.get(0), providerId);
+        (_, _, names, providerId) -> {
+          nodes.put(names.getFirst(), providerId);
           return Uni.createFrom().voidItem();
         });
   }
@@ -71,7 +71,7 @@ final class DockerFixture implements PoolFixture {
   Engine engine(Surroundings around) {
     return engines.computeIfAbsent(
         around,
-        key ->
+        _ ->
             new Engine(
                 () -> reachable ? host(around.simulator()) : "none",
                 CALL_TIMEOUT,

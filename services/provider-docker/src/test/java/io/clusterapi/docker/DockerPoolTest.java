@@ -24,7 +24,7 @@ class DockerPoolTest extends PoolContract<DockerFixture> {
     PoolRun pool = new PoolRun(run, DockerFixture.pool("workers"));
     pool.start(1);
     pool.untilRunning(1);
-    String id = pool.ids().get(0);
+    String id = pool.ids().getFirst();
     String name = id.substring("docker:////".length());
     run.until("the Node has its providerID", () -> id.equals(fixture.nodes().get(name)));
     pool.untilApplied();
@@ -35,7 +35,7 @@ class DockerPoolTest extends PoolContract<DockerFixture> {
 
     fixture.call(run, engine -> engine.signalContainer(name, "SIGKILL"));
     pool.untilSaid("Container " + name + " is exited");
-    assertThat(pool.instances().get(0).getState()).isEqualTo("stopped");
+    assertThat(pool.instances().getFirst().getState()).isEqualTo("stopped");
     assertThat(pool.started()).isEqualTo(1);
 
     fixture.call(run, engine -> engine.removeContainer(name));
@@ -56,7 +56,7 @@ class DockerPoolTest extends PoolContract<DockerFixture> {
     mount(pool, "/etc");
     pool.untilSaid("the host path /etc is not allowed");
     assertThat(pool.outdated()).isEmpty();
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
     assertThat(pool.started()).isEqualTo(2);
 
     List<String> old = pool.ids();

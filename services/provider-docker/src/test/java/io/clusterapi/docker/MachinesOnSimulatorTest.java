@@ -58,7 +58,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
 
   @Test
   void aControlPlaneMachineBootsOnlyWhenHaProxyHasLoadedItsAddress() {
-    ProviderRun run = clusterWith(docker -> {});
+    ProviderRun run = clusterWith(_ -> {});
     faults(fault("docker:SignalContainer", Fault.Kind.ERROR, 1, 0));
     run.provision("cp-0", true, "");
     untilSaid(run, "BootstrapCompleted: Waiting for the load balancer");
@@ -74,7 +74,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
 
   @Test
   void theLoadBalancerLeadsToTheControlPlaneOnly() {
-    ProviderRun run = clusterWith(docker -> {});
+    ProviderRun run = clusterWith(_ -> {});
     run.create();
     run.provision("cp-1", true, "");
     run.until("it runs", () -> run.provisioned("cp-1"));
@@ -87,7 +87,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
 
   @Test
   void aDeletedMachineStaysBehindTheLoadBalancerWhileItIsHeld() {
-    ProviderRun run = clusterWith(docker -> {});
+    ProviderRun run = clusterWith(_ -> {});
     run.create();
     String first = address(run, "cp-0") + ":";
     markDeleted(run, Map.of(HeldDeletion.ANNOTATION, ""));
@@ -111,7 +111,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
 
   @Test
   void theLoadBalancersContainerSetsThePaceOfKeepalives() {
-    ProviderRun run = clusterWith(docker -> {});
+    ProviderRun run = clusterWith(_ -> {});
     assertThat(haproxy(run)).contains("option srvtcpka\n").doesNotContain("srvtcpka-");
     assertThat(
             fixture
@@ -148,7 +148,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
 
   @Test
   void aNewLoadBalancerHasTheAddressOfTheLostOne() {
-    ProviderRun run = clusterWith(docker -> {});
+    ProviderRun run = clusterWith(_ -> {});
     String lost = DockerFixture.loadBalancer(run);
     fixture.call(run, engine -> engine.removeContainer(lost));
     run.until("there is a new one", () -> made("container") == 2 && run.complaints().isEmpty());
@@ -169,7 +169,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
 
   @Test
   void anImageWithoutCloudInitRefusesAnotherModuleByName() {
-    ProviderRun run = workerWith(docker -> {});
+    ProviderRun run = workerWith(_ -> {});
     run.surroundings().secrets().put("default", "w-0", Map.of("value", "#cloud-config\nntp: {}\n"));
     untilSaid(run, "BootstrapCompleted", "no cloud-init", "module ntp");
     assertThat(run.provisioned("w-0")).isFalse();
@@ -186,7 +186,7 @@ class MachinesOnSimulatorTest extends OnSimulator<DockerFixture> {
 
   @Test
   void aStoppedMachineIsReportedUntilSomebodyStartsIt() {
-    ProviderRun run = workerWith(docker -> {});
+    ProviderRun run = workerWith(_ -> {});
     run.until("it is ready", () -> run.provisioned("w-0") && run.complaints().isEmpty());
     fixture.call(run, engine -> engine.signalContainer(container(run, "w-0"), "SIGKILL"));
     untilSaid(run, "ContainerProvisioned", "is exited");

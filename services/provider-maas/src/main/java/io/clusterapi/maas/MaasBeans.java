@@ -89,6 +89,6 @@ public class MaasBeans {
   @Produces
   @Singleton
   CloudCheck check(MaasClient client) {
-    return new CloudCheck(new MaasCheck(), (snapshot, secrets) -> new MaasReader(client));
+    return new CloudCheck(new MaasCheck(), (_, _) -> new MaasReader(client));
   }
 }

@@ -34,6 +34,6 @@ class MaasCapacityTest {
     ProviderCluster snapshot = new ProviderCluster(new MaasService(), Clock.systemUTC());
     snapshot.add(template);
     snapshot.settle();
-    return Mapper.toTree(snapshot.list(MaasMachineTemplate.class).get(0)).get("status");
+    return Mapper.toTree(snapshot.list(MaasMachineTemplate.class).getFirst()).get("status");
   }
 }

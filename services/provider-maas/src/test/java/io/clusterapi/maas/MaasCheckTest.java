@@ -23,7 +23,7 @@ class MaasCheckTest extends CheckContract<MaasFixture> {
 
   @Override
   protected CloudCheck cloudCheck(Surroundings around) {
-    return new CloudCheck(new MaasCheck(), (snapshot, secrets) -> new MaasReader(fixture.client()));
+    return new CloudCheck(new MaasCheck(), (_, _) -> new MaasReader(fixture.client()));
   }
 
   /** Each simulated machine has a root disk of 214 GB and a data disk of 2 TB. */

@@ -81,8 +81,8 @@ final class MaasFixture implements ProviderFixture {
     return MaasDrivers.all(
         client,
         around.bootstrapData(),
-        (namespace, cluster, names, providerId) -> {
-          nodes.put(names.get(0), providerId);
+        (_, _, names, providerId) -> {
+          nodes.put(names.getFirst(), providerId);
           return Uni.createFrom().voidItem();
         },
         true,

@@ -257,7 +257,7 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
             "Unrecognised signature: method=POST op=set_workload_annotations",
             null,
             null));
-    String id = untilProvisioned(requestWorker(spec -> {}), "w-0");
+    String id = untilProvisioned(requestWorker(_ -> {}), "w-0");
     assertThat(rest("GET", "machines/" + id + "/")).contains("capi-owner-uid");
   }
 

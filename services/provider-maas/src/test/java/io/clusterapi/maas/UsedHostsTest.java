@@ -20,7 +20,7 @@ class UsedHostsTest extends MaasOnSimulator {
   private ProviderRun run;
 
   private String deployedWorker() {
-    run = requestWorker(spec -> {});
+    run = requestWorker(_ -> {});
     return untilProvisioned(run, "w-0");
   }
 

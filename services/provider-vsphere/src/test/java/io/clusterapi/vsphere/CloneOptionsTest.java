@@ -40,13 +40,13 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   }
 
   private String shown(String property) {
-    return new VimByHand(cloud.simulator().uri()).property(live().get(0).id(), property);
+    return new VimByHand(cloud.simulator().uri()).property(live().getFirst().id(), property);
   }
 
   @Test
   void aNetworkCardOnADistributedSwitchGetsAnAddress() {
     ProviderRun run =
-        asked(spec -> spec.network.devices.get(0).networkName = "Distributed Network");
+        asked(spec -> spec.network.devices.getFirst().networkName = "Distributed Network");
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("config.hardware.device"))
         .contains("<portgroupKey>dvportgroup-44</portgroupKey>");
@@ -58,7 +58,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   /** Upstream's unit for Flatcar finds the host name in the metadata with grep and awk. */
   @Test
   void anIgnitionConfigReachesTheGuestWithItsHostName() {
-    ProviderRun run = asked(spec -> {});
+    ProviderRun run = asked(_ -> {});
     String config =
         """
         {"ignition":{"version":"2.3.0"},
@@ -88,7 +88,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
 
   @Test
   void aCloneDoesNotKeepTheTemplatesNetworkCard() {
-    ProviderRun run = asked(spec -> {});
+    ProviderRun run = asked(_ -> {});
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("config.hardware.device"))
         .contains("<deviceName>VM Network</deviceName>")
@@ -105,7 +105,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
               named.networkName = "Storage Network";
               named.deviceName = "storage";
               named.dhcp4 = true;
-              spec.network.devices = List.of(spec.network.devices.get(0), named);
+              spec.network.devices = List.of(spec.network.devices.getFirst(), named);
             });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     String metadata =
@@ -119,7 +119,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   /** Otherwise cloud-init would read neither its metadata nor its bootstrap data. */
   @Test
   void aCloneDoesNotKeepTheTemplatesOvfSettings() {
-    ProviderRun run = asked(spec -> {});
+    ProviderRun run = asked(_ -> {});
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(cloud.simulator().machines().all())
         .extracting(one -> one.hostname())
@@ -151,7 +151,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
               spec.folder = "red";
               spec.datastore = "pooled-1";
               spec.resourcePool = "zone-b";
-              spec.network.devices.get(0).networkName = "Guest Network";
+              spec.network.devices.getFirst().networkName = "Guest Network";
             });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("parent")).contains("group-v52");
@@ -187,7 +187,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
               spec.template = "./teams/*/golden";
               spec.folder = "./vm/te*//blue/";
               spec.resourcePool = "./cluster-1/../cluster-2/Resources";
-              spec.network.devices.get(0).networkName = "./VM Network";
+              spec.network.devices.getFirst().networkName = "./VM Network";
             });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("parent")).contains("group-v51");
@@ -290,7 +290,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     String devices = shown("config.hardware.device");
 
-    new VimByHand(cloud.simulator().uri()).powerOff(live().get(0).id());
+    new VimByHand(cloud.simulator().uri()).powerOff(live().getFirst().id());
     await().until(() -> shown("runtime.powerState").contains("poweredOff"));
     run.until("it runs again", () -> shown("runtime.powerState").contains("poweredOn"));
 
@@ -314,7 +314,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
             spec -> {
               spec.datacenter = datacenter;
               spec.folder = folder;
-              spec.network.devices.get(0).networkName = network;
+              spec.network.devices.getFirst().networkName = network;
             });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("parent")).contains("group-v52");
@@ -323,7 +323,7 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
 
   @Test
   void aCardJoinsASegmentOfNsx() {
-    ProviderRun run = asked(spec -> spec.network.devices.get(0).networkName = "Overlay Segment");
+    ProviderRun run = asked(spec -> spec.network.devices.getFirst().networkName = "Overlay Segment");
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("config.hardware.device")).contains("<opaqueNetworkId>47474747-");
   }
@@ -333,11 +333,11 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
     ProviderRun run =
         asked(
             spec -> {
-              spec.network.devices.get(0).dhcp4 = false;
-              spec.network.devices.get(0).dhcp6 = true;
+              spec.network.devices.getFirst().dhcp4 = false;
+              spec.network.devices.getFirst().dhcp6 = true;
             });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
-    assertThat(run.machine("w-0").getAddresses().get(0).getAddress()).startsWith("fd20:");
+    assertThat(run.machine("w-0").getAddresses().getFirst().getAddress()).startsWith("fd20:");
   }
 
   @Test
@@ -345,8 +345,8 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
     ProviderRun run =
         asked(
             spec -> {
-              spec.network.devices.get(0).dhcp4 = false;
-              spec.network.devices.get(0).ipAddrs =
+              spec.network.devices.getFirst().dhcp4 = false;
+              spec.network.devices.getFirst().ipAddrs =
                   List.of(
                       "0.0.0.0/8",
                       "127.0.1.1/8",

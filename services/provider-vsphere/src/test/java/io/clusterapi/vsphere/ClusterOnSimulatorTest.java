@@ -308,7 +308,7 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     ProviderRun run = provisioned();
     run.provision("w-0", false, "");
     run.until("the machine is provisioned", () -> run.provisioned("w-0"));
-    new VimByHand(cloud.simulator().uri()).remove(live().get(0).id());
+    new VimByHand(cloud.simulator().uri()).remove(live().getFirst().id());
     run.until("it is a failure", () -> machine(run, "w-0").getStatus().deprecated != null);
     assertThat(machine(run, "w-0").getStatus().deprecated.v1beta1.failureMessage).contains("w-0");
     assertThat(

@@ -162,32 +162,32 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
   void everyObjectThatAZoneNamesMustExist() {
     misses(
         "ResourcePoolNotFound",
-        (zone, domain) -> zone.placementConstraint.resourcePool = "cluster-2/none");
+        (zone, _) -> zone.placementConstraint.resourcePool = "cluster-2/none");
     misses(
         "ResourcePoolNotFound",
-        (zone, domain) -> zone.placementConstraint.resourcePool = "cluster-1/Resources");
-    misses("FolderNotFound", (zone, domain) -> zone.placementConstraint.folder = "none");
-    misses("ComputeClusterNotFound", (zone, domain) -> domain.topology.computeCluster = "none");
+        (zone, _) -> zone.placementConstraint.resourcePool = "cluster-1/Resources");
+    misses("FolderNotFound", (zone, _) -> zone.placementConstraint.folder = "none");
+    misses("ComputeClusterNotFound", (_, domain) -> domain.topology.computeCluster = "none");
     misses(
         "ResourcePoolNotFound",
-        (zone, domain) -> zone.placementConstraint.resourcePool = "cluster-2");
+        (zone, _) -> zone.placementConstraint.resourcePool = "cluster-2");
     misses(
         "FolderNotFound",
-        (zone, domain) -> zone.placementConstraint.folder = "ubuntu-2404-kube-v1.35.3");
+        (zone, _) -> zone.placementConstraint.folder = "ubuntu-2404-kube-v1.35.3");
     misses(
         "ComputeClusterNotFound",
-        (zone, domain) -> domain.topology.computeCluster = "cluster-2/Resources");
-    misses("DatastoreNotFound", (zone, domain) -> domain.topology.datastore = "none");
+        (_, domain) -> domain.topology.computeCluster = "cluster-2/Resources");
+    misses("DatastoreNotFound", (_, domain) -> domain.topology.datastore = "none");
     misses(
         "NetworkNotFound",
-        (zone, domain) -> domain.topology.networks = List.of("VM Network", "none"));
-    misses("DatacenterNotFound", (zone, domain) -> domain.topology.datacenter = "none");
-    misses("RegionMisconfigured", (zone, domain) -> domain.region.name = "region-2");
-    misses("ZoneMisconfigured", (zone, domain) -> domain.zone.tagCategory = "purpose");
-    misses("FailureDomainNotFound", (zone, domain) -> zone.failureDomain = "none");
+        (_, domain) -> domain.topology.networks = List.of("VM Network", "none"));
+    misses("DatacenterNotFound", (_, domain) -> domain.topology.datacenter = "none");
+    misses("RegionMisconfigured", (_, domain) -> domain.region.name = "region-2");
+    misses("ZoneMisconfigured", (_, domain) -> domain.zone.tagCategory = "purpose");
+    misses("FailureDomainNotFound", (zone, _) -> zone.failureDomain = "none");
     misses(
         "HostsMisconfigured",
-        (zone, domain) -> {
+        (_, domain) -> {
           domain.topology.hosts = new VSphereFailureDomainSpec.Hosts();
           domain.topology.hosts.hostGroupName = "rack-a-hosts";
           domain.topology.hosts.vmGroupName = "rack-b-machines";
@@ -283,7 +283,7 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
     network.dhcp4 = true;
     domain.getSpec().topology.networks = null;
     domain.getSpec().topology.networkConfigurations = List.of(network);
-    template.getSpec().template.spec.network.devices.get(0).dhcp4 = null;
+    template.getSpec().template.spec.network.devices.getFirst().dhcp4 = null;
     ProviderRun run = declared(domain, zone("leased", "leased"));
     untilProvisioned(run);
 
@@ -351,7 +351,7 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
     public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
       Map<String, String> identity = Map.of(PartKinds.VCENTER_UUID, "another");
       return Uni.createFrom()
-          .item(List.of(Sighting.of(parts.get(0).id(), Sighting.Presence.READY, identity)));
+          .item(List.of(Sighting.of(parts.getFirst().id(), Sighting.Presence.READY, identity)));
     }
   }
 

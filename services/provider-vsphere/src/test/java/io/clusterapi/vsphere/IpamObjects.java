@@ -46,7 +46,7 @@ final class IpamObjects {
 
   /** Makes the template's first device take its address from the pool, and not by DHCP. */
   static VSphereMachineTemplate usingPool(VSphereMachineTemplate template) {
-    var device = template.getSpec().template.spec.network.devices.get(0);
+    var device = template.getSpec().template.spec.network.devices.getFirst();
     device.dhcp4 = false;
     device.addressesFromPools = List.of(reference());
     return template;

@@ -63,7 +63,7 @@ class PoolAddressesTest extends OnSimulator<VSphereFixture> {
 
   @Test
   void gatewaysThatDisagreeAreNamedBeforeTheClone() {
-    template.getSpec().template.spec.network.devices.get(0).gateway4 = "10.9.0.254";
+    template.getSpec().template.spec.network.devices.getFirst().gateway4 = "10.9.0.254";
     ProviderRun run = withWorker();
 
     untilSaid(
@@ -75,7 +75,7 @@ class PoolAddressesTest extends OnSimulator<VSphereFixture> {
 
   @Test
   void anAddressThatADeviceWouldGetTwiceIsNamedBeforeTheClone() {
-    template.getSpec().template.spec.network.devices.get(0).ipAddrs = List.of("10.9.0.10/24");
+    template.getSpec().template.spec.network.devices.getFirst().ipAddrs = List.of("10.9.0.10/24");
     untilSaid(withWorker(), "10.9.0.10 twice", "InClusterIPPool nodes");
     assertThat(made("virtual-machine")).isZero();
   }

@@ -34,7 +34,7 @@ class StoragePolicyTest extends OnSimulator<VSphereFixture> {
     ProviderRun run = asked("gold", null);
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     VimByHand vcenter = new VimByHand(cloud.simulator().uri());
-    String moref = live().get(0).id();
+    String moref = live().getFirst().id();
     assertThat(vcenter.datastore(moref)).isEqualTo("datastore-32");
     assertThat(vcenter.policies(moref)).contains(id("gold"));
     run.delete();
@@ -45,8 +45,8 @@ class StoragePolicyTest extends OnSimulator<VSphereFixture> {
     ProviderRun run = asked("kubernetes", "datastore-1");
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     VimByHand vcenter = new VimByHand(cloud.simulator().uri());
-    assertThat(vcenter.datastore(live().get(0).id())).isEqualTo("datastore-31");
-    assertThat(vcenter.policies(live().get(0).id())).contains(id("kubernetes"));
+    assertThat(vcenter.datastore(live().getFirst().id())).isEqualTo("datastore-31");
+    assertThat(vcenter.policies(live().getFirst().id())).contains(id("kubernetes"));
     run.delete();
   }
 

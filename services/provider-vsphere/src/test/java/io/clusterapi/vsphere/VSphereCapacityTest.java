@@ -35,6 +35,6 @@ class VSphereCapacityTest {
     ProviderCluster snapshot = new ProviderCluster(new VSphereService(), Clock.systemUTC());
     snapshot.add(template);
     snapshot.settle();
-    return Mapper.toTree(snapshot.list(VSphereMachineTemplate.class).get(0)).get("status");
+    return Mapper.toTree(snapshot.list(VSphereMachineTemplate.class).getFirst()).get("status");
   }
 }

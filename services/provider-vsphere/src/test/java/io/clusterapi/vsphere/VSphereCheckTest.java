@@ -37,7 +37,7 @@ class VSphereCheckTest extends CheckContract<VSphereFixture> {
   @Override
   protected CloudCheck cloudCheck(Surroundings around) {
     return new CloudCheck(
-        new VSphereCheck(), (snapshot, secrets) -> new VSphereReader(fixture.calls()));
+        new VSphereCheck(), (_, _) -> new VSphereReader(fixture.calls()));
   }
 
   @ParameterizedTest
@@ -113,7 +113,7 @@ Network.Assign on Network | network.devices[0].networkName
     List<Finding> findings = check(KIND, "template: ubuntu-2404-kube-v1.35.77");
 
     assertFailed(findings, SPEC + "template", "v1.35.77");
-    assertThat(findings.get(0).remedy()).contains("ubuntu-2404-kube-v1.35.7, ");
+    assertThat(findings.getFirst().remedy()).contains("ubuntu-2404-kube-v1.35.7, ");
   }
 
   @Test

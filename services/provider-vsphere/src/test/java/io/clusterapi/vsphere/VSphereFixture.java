@@ -145,7 +145,7 @@ class VSphereFixture implements ProviderFixture {
     Credentials nameless =
         Credentials.from(
             SecretValues.credentials(around.secrets()),
-            name -> Uni.createFrom().item(Optional.empty()),
+            _ -> Uni.createFrom().item(Optional.empty()),
             settings);
     calls =
         new VSphereCalls(

@@ -146,7 +146,7 @@ class VSphereServiceTest extends HttpApiContract {
         .then()
         .statusCode(200);
 
-    StoredResource stored = all(InClusterIPPool.class).get(0);
+    StoredResource stored = all(InClusterIPPool.class).getFirst();
     assertThat(stored.object().at("/spec/addresses").toString())
         .isEqualTo("[\"10.8.0.1-10.8.0.9\"]");
     deleteAndAwaitGone(stored);
@@ -171,11 +171,11 @@ class VSphereServiceTest extends HttpApiContract {
       Uni.join().all(claims).andFailFast().await().indefinitely();
       awaitTwentyAddresses(seed);
       all(IPAddressClaim.class).stream()
-          .filter(claim -> random.nextBoolean())
+          .filter(_ -> random.nextBoolean())
           .forEach(this::deleteAndAwaitGone);
     }
 
-    StoredResource taken = all(IPAddress.class).get(0);
+    StoredResource taken = all(IPAddress.class).getFirst();
     ObjectNode twin = taken.object().deepCopy();
     twin.putObject("metadata").put("namespace", "another").put("name", "twin");
     assertThatThrownBy(() -> store.create(taken.kind(), twin, List.of()).await().indefinitely())

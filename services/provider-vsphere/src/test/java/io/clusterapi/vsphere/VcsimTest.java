@@ -102,7 +102,7 @@ class VcsimTest extends OnSimulator<VSphereFixture> {
     Surroundings around = run(cluster, template()).surroundings();
     CloudCheck check =
         new CloudCheck(
-            new VSphereCheck(), (snapshot, secrets) -> new VSphereReader(fixture.calls()));
+            new VSphereCheck(), (_, _) -> new VSphereReader(fixture.calls()));
 
     CheckReport report =
         new ClusterCheck(
@@ -128,7 +128,7 @@ class VcsimTest extends OnSimulator<VSphereFixture> {
     spec.resourcePool = "/DC0/host/DC0_C0/Resources";
     // vcsim runs no guest. It takes the tools' state from this key, and reports no address.
     spec.customVMXKeys = Map.of("SET.guest.toolsRunningStatus", "guestToolsRunning");
-    spec.network.devices.get(0).skipIPAllocation = true;
+    spec.network.devices.getFirst().skipIPAllocation = true;
     return template;
   }
 

@@ -149,7 +149,7 @@ public final class AwsApi implements CloudApi {
       if (parsed instanceof ObjectNode object) {
         return object;
       }
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       // answered below
     }
     throw new AwsError("SerializationException", "The request body is not a JSON object");

@@ -94,7 +94,7 @@ final class AwsEndpoints implements Endpoints {
   private void replace(ResourceKey key, Source now, Set<String> hosts) {
     Source before = sources.getOrDefault(key, NOTHING);
     before.needs().forEach(need -> forget(need, key));
-    now.needs().forEach(need -> needed.computeIfAbsent(need, n -> new LinkedHashSet<>()).add(key));
+    now.needs().forEach(need -> needed.computeIfAbsent(need, _ -> new LinkedHashSet<>()).add(key));
     if (now.equals(NOTHING)) {
       sources.remove(key);
     } else {

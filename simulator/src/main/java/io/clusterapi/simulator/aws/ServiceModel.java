@@ -105,7 +105,7 @@ final class ServiceModel {
               for (String step : steps.subList(0, steps.size() - 1)) {
                 parent = parent.withObjectProperty(step);
               }
-              parent.put(steps.get(steps.size() - 1), value);
+              parent.put(steps.getLast(), value);
             });
     return root;
   }

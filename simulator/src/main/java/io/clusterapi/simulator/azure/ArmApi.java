@@ -150,7 +150,7 @@ public final class ArmApi implements CloudApi {
           + request.method()
           + " "
           + type.substring(slash + 1);
-    } catch (ArmError e) {
+    } catch (ArmError _) {
       return "unknown:" + request.method();
     }
   }
@@ -326,7 +326,7 @@ public final class ArmApi implements CloudApi {
       if (parsed instanceof ObjectNode node) {
         return node;
       }
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       // answered below
     }
     throw ArmError.invalid("InvalidRequestContent", "The request content is not a JSON object.");

@@ -59,7 +59,7 @@ public record ArmId(String subscription, String group, String type, List<String>
   }
 
   public String name() {
-    return names.get(names.size() - 1);
+    return names.getLast();
   }
 
   boolean isChild() {

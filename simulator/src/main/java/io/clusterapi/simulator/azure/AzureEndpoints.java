@@ -185,7 +185,7 @@ final class AzureEndpoints implements Endpoints, NameSource {
         served.addAll(List.of(nic.id(), machineId));
         if (machines.containsKey(machineId)) {
           pools
-              .computeIfAbsent(pool, id -> new HashSet<>())
+              .computeIfAbsent(pool, _ -> new HashSet<>())
               .add(AzureMachines.id(machines.get(machineId)));
         }
       }

@@ -187,7 +187,7 @@ public final class ComputeShapes {
         throw ArmError.invalid(
             "InvalidParameter", "Custom data in OSProfile must be at most 64 KB.");
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw ArmError.invalid(
           "InvalidParameter", "Custom data in OSProfile must be in Base64 encoding.");
     }

@@ -80,7 +80,7 @@ final class PrivateZones {
           409,
           AzureType.DNS_ZONE.inUse(),
           "Cannot delete resource while nested resources exist, such as %s."
-              .formatted(links.get(0).text("id")));
+              .formatted(links.getFirst().text("id")));
     }
   }
 

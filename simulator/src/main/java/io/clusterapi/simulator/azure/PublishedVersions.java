@@ -87,7 +87,7 @@ final class PublishedVersions {
     }
     if (versions(path).isEmpty()) {
       boolean ofGallery = path.matches("/subscriptions/.*/microsoft\\.compute/galleries/.*");
-      return Optional.<JsonNode>of(object().missingNode()).filter(any -> ofGallery);
+      return Optional.<JsonNode>of(object().missingNode()).filter(_ -> ofGallery);
     }
     ArrayNode list =
         Documents.arrayOf(

@@ -129,7 +129,7 @@ final class RoleActions {
   private static String typeOf(String id) {
     try {
       return ArmId.parse(id).type();
-    } catch (ArmError e) {
+    } catch (ArmError _) {
       return "";
     }
   }

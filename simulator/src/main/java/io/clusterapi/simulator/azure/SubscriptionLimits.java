@@ -82,7 +82,7 @@ public record SubscriptionLimits(Faults faults, View view, ArmId id) {
               .collect(
                   Collectors.partitioningBy(
                       one -> one.path("priority").asText().equals("Spot"),
-                      Collectors.summingLong(one -> size.cpus())));
+                      Collectors.summingLong(_ -> size.cpus())));
       used.merge("lowPriorityCores", bySpot.get(true), Long::sum);
       used.merge("cores", bySpot.get(false), Long::sum);
       used.merge(size.family(), bySpot.get(false), Long::sum);

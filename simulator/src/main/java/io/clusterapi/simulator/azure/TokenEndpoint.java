@@ -139,7 +139,7 @@ public final class TokenEndpoint {
   private static JsonNode json(String part) {
     try {
       return MAPPER.readTree(Base64.getUrlDecoder().decode(part));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       return MAPPER.createObjectNode();
     }
   }
@@ -164,7 +164,7 @@ public final class TokenEndpoint {
     try {
       check("Bearer " + token, AKS_KEY, clock);
       return true;
-    } catch (ArmError refused) {
+    } catch (ArmError _) {
       return false;
     }
   }

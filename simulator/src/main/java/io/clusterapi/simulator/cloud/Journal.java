@@ -62,7 +62,7 @@ final class Journal implements AutoCloseable {
         List<LedgerEntry> entries = new ArrayList<>();
         try {
           parse(line, offset, changes, entries);
-        } catch (JsonProcessingException torn) {
+        } catch (JsonProcessingException _) {
           return;
         }
         each.accept(changes, entries);

@@ -62,7 +62,7 @@ public final class LateReads {
   /** Answers a read, which may run twice, from the present state or from an earlier one. */
   public <T> T read(World world, String action, Function<View, T> read) {
     // The world's lock comes first, since a write that reads holds it already.
-    return world.read(locked -> choose(world, action, read));
+    return world.read(_ -> choose(world, action, read));
   }
 
   private synchronized <T> T choose(World world, String action, Function<View, T> read) {

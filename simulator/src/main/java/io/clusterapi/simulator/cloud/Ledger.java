@@ -77,7 +77,7 @@ public final class Ledger implements AutoCloseable {
         LedgerEntry entry;
         try {
           entry = JSON.readValue(line, LedgerEntry.class);
-        } catch (JsonProcessingException torn) {
+        } catch (JsonProcessingException _) {
           break;
         }
         apply(entry);
@@ -88,7 +88,7 @@ public final class Ledger implements AutoCloseable {
   }
 
   public void append(LedgerEntry entry) {
-    append(List.of(entry), stamped -> {});
+    append(List.of(entry), _ -> {});
   }
 
   /**

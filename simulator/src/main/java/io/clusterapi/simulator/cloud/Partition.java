@@ -115,14 +115,14 @@ final class Partition {
     mentions.merge(
         hash(term),
         List.of(slot),
-        (others, one) -> insert(others.size() == 1 ? new ArrayList<>(others) : others, slot));
+        (others, _) -> insert(others.size() == 1 ? new ArrayList<>(others) : others, slot));
   }
 
   private void forget(Set<String> terms, Slot slot) {
     for (String term : terms) {
       mentions.computeIfPresent(
           hash(term),
-          (hash, slots) -> {
+          (_, slots) -> {
             if (slots.size() == 1) {
               return null;
             }
@@ -172,7 +172,7 @@ final class Partition {
       return all();
     }
     lists.sort((a, b) -> a.size() - b.size());
-    List<Slot> found = new ArrayList<>(lists.get(0));
+    List<Slot> found = new ArrayList<>(lists.getFirst());
     for (List<Slot> other : lists.subList(1, lists.size())) {
       found.removeIf(slot -> search(other, slot.sequence) < 0);
     }

@@ -150,7 +150,7 @@ public final class World implements AutoCloseable {
 
   /** How many resources were looked at since the start: the measure of the clouds' work. */
   public long countReads() {
-    return read(view -> warm.countReads());
+    return read(_ -> warm.countReads());
   }
 
   /** Every resource of a type in all scopes. */
@@ -252,7 +252,7 @@ public final class World implements AutoCloseable {
   void set(ResourceKey key, Resource resource) {
     Partition partition =
         partitions.computeIfAbsent(
-            new PartitionKey(key.scope(), key.type()), created -> new Partition(warm));
+            new PartitionKey(key.scope(), key.type()), _ -> new Partition(warm));
     if (resource == null) {
       partition.remove(key.id());
     } else {

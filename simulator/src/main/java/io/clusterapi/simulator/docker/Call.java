@@ -29,7 +29,7 @@ record Call(String id, String query, String body, View view, Faults faults) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   String parameter(String name) {
-    return new QueryStringDecoder(query, false).parameters().getOrDefault(name, List.of("")).get(0);
+    return new QueryStringDecoder(query, false).parameters().getOrDefault(name, List.of("")).getFirst();
   }
 
   JsonNode json() {
@@ -39,7 +39,7 @@ record Call(String id, String query, String body, View view, Faults faults) {
   private static JsonNode parse(String text) {
     try {
       return JSON.readTree(text);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw new EngineError(400, "invalid JSON");
     }
   }

@@ -31,7 +31,7 @@ final class ContainerFiles {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         files.put(folder + entry.getName(), new String(tar.readAllBytes(), UTF_8));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new EngineError(400, "archive/tar: invalid tar header");
     }
   }

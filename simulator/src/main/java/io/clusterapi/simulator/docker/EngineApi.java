@@ -44,7 +44,7 @@ public final class EngineApi implements CloudApi {
 
   private static final List<Route> ROUTES =
       List.of(
-          new Route("ReadInfo", "GET /info", call -> info()),
+          new Route("ReadInfo", "GET /info", _ -> info()),
           new Route("ListNetworks", "GET /networks", call -> list(call, Networks.TYPE)),
           new Route(
               "ReadNetwork",
@@ -93,7 +93,7 @@ public final class EngineApi implements CloudApi {
         CompletableFuture<Void> due = new CompletableFuture<>();
         scheduler.after(verdict.delay(), () -> due.complete(null));
         return due.thenApply(
-            now ->
+            _ ->
                 verdict
                     .refusal()
                     .map(EngineApi::refuse)

@@ -36,7 +36,7 @@ public final class HeapShortage {
         .forEach(
             pool -> pool.setCollectionUsageThreshold((long) (FULL * pool.getUsage().getMax())));
     ((NotificationEmitter) ManagementFactory.getMemoryMXBean())
-        .addNotificationListener((notification, unused) -> find().ifPresent(log), null, null);
+        .addNotificationListener((_, _) -> find().ifPresent(log), null, null);
   }
 
   // The pools of new objects have no threshold of usage, since they fill all the time.

@@ -99,7 +99,7 @@ public final class SimulatorServer {
           }
         });
     request.endHandler(
-        end -> {
+        _ -> {
           if (!refused[0]) {
             dispatch(vertx, request, body.toString());
           }
@@ -128,7 +128,7 @@ public final class SimulatorServer {
               .answer(call)
               .whenComplete(
                   (response, failure) ->
-                      context.runOnContext(v -> send(request, call, response, failure)));
+                      context.runOnContext(_ -> send(request, call, response, failure)));
           return;
         }
       }
@@ -158,7 +158,7 @@ public final class SimulatorServer {
         request
             .response()
             .write(whole.getBuffer(0, whole.length() / 2))
-            .onComplete(written -> request.connection().close());
+            .onComplete(_ -> request.connection().close());
       } else {
         request.response().end(response.body());
       }

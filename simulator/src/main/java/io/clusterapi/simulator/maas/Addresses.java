@@ -95,7 +95,7 @@ final class Addresses {
     for (JsonNode entry : deleted.shown().path("ip_addresses")) {
       String ip = entry.path("ip").asText("");
       findReservation(transaction, ip)
-          .filter(found -> namesWith(transaction, hasIp(ip)).isEmpty())
+          .filter(_ -> namesWith(transaction, hasIp(ip)).isEmpty())
           .ifPresent(found -> delete(transaction, found));
     }
   }

@@ -23,7 +23,7 @@ final class Allocation {
     Form form = call.form();
     checkConstraints(call);
     List<Resource> machines =
-        call.view().list(Inventory.SCOPE, Inventory.MACHINE, machine -> true).stream().toList();
+        call.view().list(Inventory.SCOPE, Inventory.MACHINE, _ -> true).stream().toList();
     long inUse = machines.stream().filter(Allocation::isInUse).count();
     if (inUse >= faults.quota(Inventory.MACHINE).orElse(Integer.MAX_VALUE)) {
       throw none(form);
@@ -109,7 +109,7 @@ final class Allocation {
     String size = constraint.split(",")[0].replaceFirst("^[^:]*:", "").replaceFirst("\\(.*", "");
     try {
       return Integer.parseInt(size);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw MaasError.field("storage", "Malformed storage constraint");
     }
   }

@@ -19,7 +19,7 @@ record Form(Map<String, List<String>> values) {
       int equals = pair.indexOf('=');
       String name = equals < 0 ? pair : pair.substring(0, equals);
       String value = equals < 0 ? "" : pair.substring(equals + 1);
-      values.computeIfAbsent(decode(name), key -> new ArrayList<>()).add(decode(value));
+      values.computeIfAbsent(decode(name), _ -> new ArrayList<>()).add(decode(value));
     }
     return new Form(values);
   }
@@ -27,7 +27,7 @@ record Form(Map<String, List<String>> values) {
   private static String decode(String text) {
     try {
       return URLDecoder.decode(text, StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new MaasError(400, "A parameter is not URL-encoded");
     }
   }
@@ -39,7 +39,7 @@ record Form(Map<String, List<String>> values) {
   /** The last value, as Django takes it; empty when there is none. */
   String text(String name) {
     List<String> all = all(name);
-    return all.isEmpty() ? "" : all.get(all.size() - 1);
+    return all.isEmpty() ? "" : all.getLast();
   }
 
   List<String> all(String name) {
@@ -65,7 +65,7 @@ record Form(Map<String, List<String>> values) {
     }
     try {
       return (int) Double.parseDouble(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw MaasError.field(name, "Enter a whole number.");
     }
   }

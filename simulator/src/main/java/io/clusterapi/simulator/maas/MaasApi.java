@@ -155,9 +155,9 @@ final class MaasApi implements CloudApi {
       case "POST dnsresourcerecords" ->
           administer("CreateDnsResourceRecord", 200, names::createRecord);
       case "GET events query" -> read("ListEvents", events::query);
-      case "GET zones" -> read("ListZones", call -> named(Inventory.ZONES));
-      case "GET resourcepools" -> read("ListResourcePools", call -> named(Inventory.POOLS));
-      case "GET domains" -> read("ListDomains", call -> named(Inventory.DOMAINS));
+      case "GET zones" -> read("ListZones", _ -> named(Inventory.ZONES));
+      case "GET resourcepools" -> read("ListResourcePools", _ -> named(Inventory.POOLS));
+      case "GET domains" -> read("ListDomains", _ -> named(Inventory.DOMAINS));
       case "GET tags" -> read("ListTags", call -> named(Tags.names(call.view())));
       case "POST tags" -> administer("CreateTag", 200, Tags::create);
       case "POST tags/ update_nodes" -> administer("TagMachines", 200, Tags::addToMachines);
@@ -168,7 +168,7 @@ final class MaasApi implements CloudApi {
       case "GET pods" -> read("ListVmHosts", VmHosts::list);
       case "POST pods" -> administer("CreateVmHost", 200, VmHosts::create);
       case "GET version" ->
-          read("ReadVersion", call -> object("version", "3.7.3", "capabilities", array()));
+          read("ReadVersion", _ -> object("version", "3.7.3", "capabilities", array()));
       default -> throw new MaasError(op.isEmpty() ? 405 : 400, "Unrecognised signature: " + key);
     };
   }

@@ -96,7 +96,7 @@ final class Machines {
                         if (name.equals("op")) {
                           return;
                         }
-                        String value = values.get(values.size() - 1);
+                        String value = values.getLast();
                         if (value.isEmpty()) {
                           data.remove(name);
                         } else {
@@ -119,7 +119,7 @@ final class Machines {
     String userData = form.text("user_data");
     try {
       Base64.getMimeDecoder().decode(userData);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw MaasError.field("user_data", "Not base64");
     }
     String address = Addresses.assign(call.transaction(), machine);

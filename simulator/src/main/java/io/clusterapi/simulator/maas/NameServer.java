@@ -153,7 +153,7 @@ final class NameServer implements AutoCloseable {
         }
       }
       return Optional.of(new NameSource.Answer(addresses, FORWARDED_TTL));
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return Optional.empty();
     }
   }

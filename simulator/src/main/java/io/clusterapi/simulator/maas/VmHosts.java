@@ -27,7 +27,7 @@ final class VmHosts {
 
   static JsonNode create(Call call) {
     int id = list(call).size() + 1;
-    String zone = call.form().has("zone") ? call.form().text("zone") : Inventory.ZONES.get(0);
+    String zone = call.form().has("zone") ? call.form().text("zone") : Inventory.ZONES.getFirst();
     ObjectNode shown =
         object("id", id, "type", call.form().text("type"), "zone", object("name", zone));
     return call.transaction().create(Inventory.SCOPE, TYPE, "host-" + id, shown, object()).shown();

@@ -61,7 +61,7 @@ record CloudConfig(
               + (e.getProblemMark() == null ? "?" : e.getProblemMark().getLine() + 1)
               + ": "
               + e.getProblem());
-    } catch (YAMLException e) {
+    } catch (YAMLException _) {
       throw new BootFailure("Failed loading yaml blob: it is not a YAML document");
     }
     if (document == null) {
@@ -163,7 +163,7 @@ record CloudConfig(
   private static byte[] base64(byte[] text, String path) {
     try {
       return Base64.getMimeDecoder().decode(text);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new BootFailure("the content of " + path + " is not base64");
     }
   }

@@ -70,7 +70,7 @@ final class CloudInit {
     }
     List<Step> steps = new ArrayList<>();
     List<?> early = configs.stream().flatMap(config -> config.bootCommands().stream()).toList();
-    steps.addAll(asOneScript("bootcmd", early, result -> {}));
+    steps.addAll(asOneScript("bootcmd", early, _ -> {}));
     for (CloudConfig config : configs) {
       steps.add(() -> writeFiles(config));
     }

@@ -34,7 +34,7 @@ record CloudbaseInit(
       config.files().forEach(file -> file.writeTo(machine.files()));
       for (Object command : config.runCommands()) {
         for (String line : text(command).lines().toList()) {
-          script = script.thenCompose(any -> runLine(line));
+          script = script.thenCompose(_ -> runLine(line));
         }
       }
     } catch (BootFailure e) {
@@ -91,7 +91,7 @@ record CloudbaseInit(
   /** Single quotes mean nothing to cmd.exe, so they reach the program. */
   private CompletionStage<Boolean> run(String command) {
     List<String> words = List.of(command.replace("\"", "").split("\\s+", -1));
-    String program = words.get(0);
+    String program = words.getFirst();
     if (program.equals("kubeadm")) {
       return shell.command(words).thenApply(CommandResult::succeeded);
     }

@@ -80,13 +80,13 @@ final class Ignition {
     JsonNode config;
     try {
       config = JSON.readTree(data);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new BootFailure("config is not valid JSON");
     }
     if (!config.at("/ignition/version").asText().matches("(2\\.[0-3]|3\\.[0-4])\\.0")) {
       throw new BootFailure("unsupported config version");
     }
-    if (!configs.isEmpty() && isVersion3(config) && !isVersion3(configs.get(0))) {
+    if (!configs.isEmpty() && isVersion3(config) && !isVersion3(configs.getFirst())) {
       throw new BootFailure("a config of version 2 cannot append one of version 3");
     }
     JsonNode others = config.at("/ignition/config");
@@ -115,7 +115,7 @@ final class Ignition {
           ? Base64.getDecoder().decode(text)
           : URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.ISO_8859_1)
               .getBytes(StandardCharsets.ISO_8859_1);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new BootFailure("invalid data URL");
     }
   }

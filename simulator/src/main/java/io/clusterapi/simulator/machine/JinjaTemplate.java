@@ -38,7 +38,7 @@ final class JinjaTemplate {
     RenderResult result = Engine.JINJAVA.renderForResult(template, context);
     List<TemplateError> errors = result.getErrors();
     if (!errors.isEmpty()) {
-      TemplateError first = errors.get(0);
+      TemplateError first = errors.getFirst();
       throw new BootFailure(
           "could not render the jinja template: line "
               + first.getLineno()

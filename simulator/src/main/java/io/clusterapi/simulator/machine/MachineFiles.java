@@ -147,7 +147,7 @@ public final class MachineFiles {
   static void appendTo(Path file, byte[] bytes) throws IOException {
     try {
       Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    } catch (NoSuchFileException noFolder) {
+    } catch (NoSuchFileException _) {
       Files.createDirectories(file.getParent());
       Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
@@ -179,7 +179,7 @@ public final class MachineFiles {
         JsonNode line;
         try {
           line = JSON.readTree(text);
-        } catch (IOException torn) {
+        } catch (IOException _) {
           break; // the last line of a process that was killed while writing it
         }
         String path = line.path("path").asText();

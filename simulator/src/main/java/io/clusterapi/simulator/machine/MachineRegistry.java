@@ -129,7 +129,7 @@ public final class MachineRegistry implements Machines {
     }
     boot(machine, source, line -> appendLog(machine.id(), power, line), () -> power.on)
         .whenComplete(
-            (done, failure) -> {
+            (_, failure) -> {
               machine.files().unload();
               if (failure != null) {
                 // The message may quote user data, so only its kind is told.

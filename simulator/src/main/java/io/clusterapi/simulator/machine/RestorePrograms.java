@@ -65,15 +65,15 @@ final class RestorePrograms implements ScriptRun.Programs {
   @Override
   public CompletionStage<Integer> run(
       List<String> words, byte[] input, ByteArrayOutputStream output) {
-    if (OF_THE_SHELL.contains(words.get(0))) {
+    if (OF_THE_SHELL.contains(words.getFirst())) {
       return shell.run(words, input, output);
     }
-    return switch (words.get(0)) {
+    return switch (words.getFirst()) {
       case "curl" -> curl(match(CURL, words), output);
       case "sleep" ->
           tools
               .sleep(Duration.ofSeconds(Long.parseLong(match(SECONDS, words).group())))
-              .thenApply(slept -> 0);
+              .thenApply(_ -> 0);
       default -> completedFuture(runAtOnce(words, input, output));
     };
   }
@@ -81,7 +81,7 @@ final class RestorePrograms implements ScriptRun.Programs {
   private int runAtOnce(List<String> words, byte[] input, ByteArrayOutputStream output) {
     List<String> arguments = words.subList(1, words.size());
     try {
-      return switch (words.get(0)) {
+      return switch (words.getFirst()) {
         case "umask" -> 0;
         case "command" -> words.equals(List.of("command", "-v", "etcdutl")) ? 0 : refuse(words);
         case "[" -> test(words);
@@ -108,7 +108,7 @@ final class RestorePrograms implements ScriptRun.Programs {
 
   /** The arguments stay out of the log: they may hold a key. */
   private int refuse(List<String> words) {
-    log.accept("the simulated machine does not know this use of " + words.get(0));
+    log.accept("the simulated machine does not know this use of " + words.getFirst());
     throw new ScriptRun.Exit(ScriptRun.BROKEN);
   }
 

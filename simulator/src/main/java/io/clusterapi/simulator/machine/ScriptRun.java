@@ -116,13 +116,13 @@ final class ScriptRun {
   CompletionStage<CommandResult> run(List<Step> script, List<String> arguments) {
     Frame frame = new Frame(arguments, new byte[0], new ByteArrayOutputStream(), false, 0);
     return untilExit(script, frame)
-        .thenCompose(code -> untilExit(atExit, frame).thenApply(trapped -> code))
+        .thenCompose(code -> untilExit(atExit, frame).thenApply(_ -> code))
         .thenApply(code -> new CommandResult(code, frame.output().toString(UTF_8), exited));
   }
 
   private CompletionStage<Integer> untilExit(List<Step> steps, Frame frame) {
     return completedFuture(0)
-        .thenCompose(none -> steps(steps, 0, 0, frame))
+        .thenCompose(_ -> steps(steps, 0, 0, frame))
         .exceptionally(
             failure -> {
               if (failure.getCause() instanceof Exit exit) {
@@ -171,7 +171,7 @@ final class ScriptRun {
         ByteArrayOutputStream between = new ByteArrayOutputStream();
         yield subshell(alone(pipe.from()), frame.with(frame.input(), between))
             .thenCompose(
-                ignored ->
+                _ ->
                     subshell(alone(pipe.to()), frame.with(between.toByteArray(), frame.output())));
       }
       case Negation negation ->
@@ -205,7 +205,7 @@ final class ScriptRun {
                 holds == loop.until()
                     ? completedFuture(0)
                     : steps(loop.body(), 0, 0, frame)
-                        .thenCompose(code -> loop(loop, round + 1, frame)));
+                        .thenCompose(_ -> loop(loop, round + 1, frame)));
   }
 
   private CompletionStage<Integer> simple(Simple command, Frame frame) {
@@ -216,8 +216,8 @@ final class ScriptRun {
     return expand(all, frame)
         .thenCompose(
             words -> {
-              Optional<String> target = command.output().map(any -> words.remove(words.size() - 1));
-              Optional<String> source = command.input().map(any -> words.remove(words.size() - 1));
+              Optional<String> target = command.output().map(_ -> words.removeLast());
+              Optional<String> source = command.input().map(_ -> words.removeLast());
               if (source.isPresent() && !files.exists(source.get())) {
                 log.accept("sh: cannot open " + source.get() + ": No such file");
                 return completedFuture(BROKEN);
@@ -250,7 +250,7 @@ final class ScriptRun {
 
   private CompletionStage<Integer> assignAndCall(List<String> words, Frame frame) {
     while (!words.isEmpty() && words.get(0).matches("[A-Za-z_][A-Za-z0-9_]*=(?s).*")) {
-      String[] assignment = words.remove(0).split("=", 2);
+      String[] assignment = words.removeFirst().split("=", 2);
       variables.put(assignment[0], assignment[1]);
     }
     if (words.isEmpty()) {
@@ -277,10 +277,10 @@ final class ScriptRun {
       throw broken("functions call each other more than " + NESTING + " deep");
     }
     List<String> arguments = new ArrayList<>(words);
-    arguments.set(0, frame.arguments().get(0));
+    arguments.set(0, frame.arguments().getFirst());
     Frame inner =
         new Frame(arguments, frame.input(), frame.output(), frame.tested(), frame.calls() + 1);
-    return steps(functions.get(words.get(0)), 0, 0, inner);
+    return steps(functions.get(words.getFirst()), 0, 0, inner);
   }
 
   private List<Step> parse(String script) {
@@ -301,11 +301,11 @@ final class ScriptRun {
       }
       StringBuilder value = new StringBuilder();
       for (Piece piece : word.pieces()) {
-        done = done.thenCompose(before -> expand(piece, frame)).thenAccept(value::append);
+        done = done.thenCompose(_ -> expand(piece, frame)).thenAccept(value::append);
       }
       done = done.thenRun(() -> values.add(value.toString()));
     }
-    return done.thenApply(all -> values);
+    return done.thenApply(_ -> values);
   }
 
   private CompletionStage<String> expand(Piece piece, Frame frame) {

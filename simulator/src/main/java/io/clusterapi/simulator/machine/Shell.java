@@ -67,7 +67,7 @@ final class Shell {
   /** Runs one command given as its arguments. */
   CompletionStage<CommandResult> command(List<String> arguments) {
     // An exit in a script that the command starts ends only that script.
-    return arguments.get(0).equals("exit")
+    return arguments.getFirst().equals("exit")
         ? script(String.join(" ", arguments))
         : execute(arguments, 0)
             .thenApply(result -> new CommandResult(result.exitCode(), result.output()));
@@ -92,7 +92,7 @@ final class Shell {
                       ? script(conditional.group(2), variables, arguments, depth + 1)
                       : done(0, ""));
     }
-    Optional<NodeTools> tools = kubeadm.tools().filter(any -> text.contains(RESTORE));
+    Optional<NodeTools> tools = kubeadm.tools().filter(_ -> text.contains(RESTORE));
     List<ShellScript.Step> steps;
     try {
       steps = tools.isPresent() ? ShellScript.parseCompound(text) : ShellScript.parseSimple(text);
@@ -112,7 +112,7 @@ final class Shell {
   }
 
   private ScriptRun.Programs usualPrograms(int depth) {
-    return (words, input, output) ->
+    return (words, _, output) ->
         execute(words, depth)
             .thenApply(
                 result -> {
@@ -141,7 +141,7 @@ final class Shell {
     if (!poweredOn.getAsBoolean()) {
       return done(KILLED, "the machine was switched off");
     }
-    String name = words.get(0).replaceFirst("^(/usr(/local)?)?/s?bin/", "");
+    String name = words.getFirst().replaceFirst("^(/usr(/local)?)?/s?bin/", "");
     List<String> arguments = words.subList(1, words.size());
     return switch (name) {
       case "kubeadm" -> runKubeadm(arguments);
@@ -204,7 +204,7 @@ final class Shell {
   }
 
   private CompletionStage<CommandResult> runFile(List<String> words, int depth) {
-    String path = words.get(0);
+    String path = words.getFirst();
     Optional<String> text = machine.files().readText(path);
     if (text.isEmpty()) {
       log.accept(path + ": No such file or directory");
@@ -267,7 +267,7 @@ final class Shell {
   }
 
   private CompletionStage<CommandResult> other(List<String> words, int depth) {
-    String program = words.get(0);
+    String program = words.getFirst();
     if (program.startsWith("/") && machine.files().exists(program)) {
       return runFile(words, depth);
     }

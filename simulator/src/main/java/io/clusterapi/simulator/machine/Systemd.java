@@ -57,9 +57,9 @@ final class Systemd {
   CompletionStage<Void> start() {
     CompletionStage<Boolean> all = CompletableFuture.completedFuture(true);
     for (String name : enabled) {
-      all = all.thenCompose(before -> start(name));
+      all = all.thenCompose(_ -> start(name));
     }
-    return all.thenAccept(last -> {});
+    return all.thenAccept(_ -> {});
   }
 
   /** Completes with whether the unit is active. */

@@ -147,11 +147,11 @@ final class UnitScript {
     try {
       List<ShellScript.Step> steps = ShellScript.parseSimple(statement);
       return steps.size() == 1
-              && steps.get(0).command() instanceof ShellScript.Simple only
+              && steps.getFirst().command() instanceof ShellScript.Simple only
               && only.output().isEmpty()
           ? only.words().stream().map(word -> word.expand(variables)).toList()
           : List.of();
-    } catch (ShellScript.NotUnderstood e) {
+    } catch (ShellScript.NotUnderstood _) {
       return List.of();
     }
   }

@@ -120,7 +120,7 @@ public final class RegistryApi implements CloudApi {
   private static JsonNode parse(String text) {
     try {
       return JSON.readTree(text);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       return JSON.missingNode();
     }
   }

@@ -74,10 +74,10 @@ final class Clones {
           "CloneVM_Task",
           source,
           settings.cloneDelay(),
-          (later, task) -> {
+          (_, _) -> {
             throw duplicate(name);
           },
-          nothing -> {});
+          _ -> {});
     }
     Resource reserved = reserve(transaction, template, call, spec);
     return tasks.begin(
@@ -85,7 +85,7 @@ final class Clones {
         "CloneVM_Task",
         source,
         settings.cloneDelay(),
-        (later, task) -> finish(later, reserved),
+        (later, _) -> finish(later, reserved),
         failed -> failed.delete(reserved.key()));
   }
 
@@ -188,7 +188,7 @@ final class Clones {
   private static long number(String text, long otherwise) {
     try {
       return text.isEmpty() ? otherwise : Long.parseLong(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw VimFault.invalidArgument("spec.config");
     }
   }

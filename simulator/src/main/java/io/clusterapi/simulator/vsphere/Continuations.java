@@ -17,7 +17,7 @@ final class Continuations {
     if (!call.name().equals("RetrievePropertiesEx")) {
       return answer;
     }
-    Element result = answer.get(0);
+    Element result = answer.getFirst();
     List<Element> objects = result.all("objects");
     if (objects.size() < 2 || !cuts.isDue(call.at("specSet.propSet.type"))) {
       return answer;
@@ -37,7 +37,7 @@ final class Continuations {
   private static List<Element> page(String token, List<Element> objects) {
     List<Element> content = new ArrayList<>(objects);
     if (!token.isEmpty()) {
-      content.add(0, Element.text("token", token));
+      content.addFirst(Element.text("token", token));
     }
     return List.of(Element.of("returnval", "", content));
   }

@@ -109,11 +109,11 @@ final class DrsGroups {
         "ReconfigureComputeResource_Task",
         cluster,
         taskDelay,
-        (later, task) -> {
+        (later, _) -> {
           spec.all("groupSpec").forEach(group -> edit(later, cluster, group));
           return "";
         },
-        nothing -> {});
+        _ -> {});
   }
 
   private static void edit(Transaction transaction, String cluster, Element change) {
@@ -121,8 +121,8 @@ final class DrsGroups {
     Rule rule =
         of(cluster).stream()
             .filter(one -> one.vmGroup().equals(info.at("name")))
-            .filter(one -> info.type().equals("ClusterVmGroup"))
-            .filter(one -> change.at("operation").equals("edit"))
+            .filter(_ -> info.type().equals("ClusterVmGroup"))
+            .filter(_ -> change.at("operation").equals("edit"))
             .findFirst()
             .orElseThrow(() -> VimFault.invalidArgument("spec.groupSpec.info.name"));
     ArrayNode vms = array();

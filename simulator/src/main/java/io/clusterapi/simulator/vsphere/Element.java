@@ -95,7 +95,7 @@ record Element(String name, String type, boolean reference, String text, List<El
           return read(reader);
         }
       }
-    } catch (XMLStreamException | IllegalStateException | java.util.NoSuchElementException e) {
+    } catch (XMLStreamException | IllegalStateException | java.util.NoSuchElementException _) {
       // Not the message of the parser: it may quote a password.
     }
     throw new VimFault("InvalidRequest", "The request is not a SOAP message");

@@ -45,7 +45,7 @@ final class GuestInfo {
     try {
       JsonNode read = YAML.readTree(metadataText());
       return read == null ? MissingNode.getInstance() : read;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return MissingNode.getInstance();
     }
   }
@@ -64,7 +64,7 @@ final class GuestInfo {
         }
         default -> raw;
       };
-    } catch (IllegalArgumentException | IOException e) {
+    } catch (IllegalArgumentException | IOException _) {
       return new byte[0];
     }
   }

@@ -70,7 +70,7 @@ final class SoapApi {
       response = act(request, call, verdict);
     } catch (VimFault fault) {
       response = fault(fault);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       response = fault(VimFault.invalidArgument(call.name()));
     }
     return response.arriving(verdict);

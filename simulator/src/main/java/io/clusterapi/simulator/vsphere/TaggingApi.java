@@ -95,7 +95,7 @@ final class TaggingApi {
                 "MULTIPLE"));
       }
       return error(404, "not_found", "Nothing at " + request.path());
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       return error(400, "invalid_argument", "The body is not JSON.");
     }
   }
@@ -112,14 +112,14 @@ final class TaggingApi {
         account =
             new String(Base64.getDecoder().decode(header.substring(6)), StandardCharsets.UTF_8)
                 .split(":", 2);
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         account = new String[] {"", ""};
       }
     }
     try {
       String key = sessions.login(account[0], account.length > 1 ? account[1] : "");
       return json(200, "{\"value\":\"" + key + "\"}");
-    } catch (VimFault fault) {
+    } catch (VimFault _) {
       return error(401, "unauthenticated", "Authentication required.");
     }
   }

@@ -86,7 +86,7 @@ final class Tags {
     if (changed.isPresent()) {
       return Optional.of(texts(changed.get().shown().path("tags")));
     }
-    return inventory.find(moref).map(item -> GIVEN.getOrDefault(moref, List.of()));
+    return inventory.find(moref).map(_ -> GIVEN.getOrDefault(moref, List.of()));
   }
 
   /** Attaches or detaches; false when there is no such object. */

@@ -34,15 +34,15 @@ final class VimActions {
       Volumes volumes,
       Tasks tasks) {
     this.inventory = inventory;
-    reads.put("FindByInventoryPath", (view, self, call) -> byPath(view, call.at("inventoryPath")));
-    reads.put("FindByUuid", (view, self, call) -> byUuid(view, call));
+    reads.put("FindByInventoryPath", (view, _, call) -> byPath(view, call.at("inventoryPath")));
+    reads.put("FindByUuid", (view, _, call) -> byUuid(view, call));
     reads.put(
         "RetrievePropertiesEx",
-        (view, self, call) ->
+        (view, _, call) ->
             List.of(Element.of("returnval", "", properties.retrieve(view, call))));
     reads.put(
         "ContinueRetrievePropertiesEx",
-        (view, self, call) ->
+        (_, _, call) ->
             List.of(Element.of("returnval", "", properties.next(call.at("token")))));
     writes.put("CloneVM_Task", (change, self, call) -> task(clones.clone(change, self, call)));
     writes.put(
@@ -50,23 +50,23 @@ final class VimActions {
     writes.put(
         "UpgradeVM_Task",
         (change, self, call) -> task(machines.upgrade(change, self, call.at("version"))));
-    writes.put("PowerOnVM_Task", (change, self, call) -> task(machines.powerOn(change, self)));
-    writes.put("PowerOffVM_Task", (change, self, call) -> task(machines.powerOff(change, self)));
-    writes.put("CreateDisk_Task", (change, self, call) -> task(volumes.create(change, call)));
+    writes.put("PowerOnVM_Task", (change, self, _) -> task(machines.powerOn(change, self)));
+    writes.put("PowerOffVM_Task", (change, self, _) -> task(machines.powerOff(change, self)));
+    writes.put("CreateDisk_Task", (change, _, call) -> task(volumes.create(change, call)));
     writes.put("AttachDisk_Task", (change, self, call) -> task(volumes.attach(change, self, call)));
-    writes.put("Destroy_Task", (change, self, call) -> task(machines.destroy(change, self)));
+    writes.put("Destroy_Task", (change, self, _) -> task(machines.destroy(change, self)));
     writes.put(
         "ReconfigureComputeResource_Task",
         (change, self, call) -> task(groups.reconfigure(change, self, call)));
     writes.put(
         "ShutdownGuest",
-        (change, self, call) -> {
+        (change, self, _) -> {
           machines.shutdownGuest(change, self);
           return List.of();
         });
     writes.put(
         "CancelTask",
-        (change, self, call) -> {
+        (change, self, _) -> {
           tasks.cancel(change, self);
           return List.of();
         });

@@ -122,7 +122,7 @@ final class VirtualAddresses implements Endpoints {
                   port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 6443));
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A kubelet does not run a manifest it cannot read either.
     }
     return Optional.empty();

@@ -122,7 +122,7 @@ final class VirtualMachines {
         .map(Inventory.Item::moref)
         .filter(host -> host.equals(vm.text("host")))
         .findFirst()
-        .orElse(hosts.get(0).moref());
+        .orElse(hosts.getFirst().moref());
   }
 
   private void toolsRunning(ResourceKey key) {
@@ -223,11 +223,11 @@ final class VirtualMachines {
         name,
         moref,
         settings.taskDelay(),
-        (later, task) -> {
+        (later, _) -> {
           act.apply(later, require(later, moref));
           return "";
         },
-        nothing -> {});
+        _ -> {});
   }
 
   /** Drops clones a restart cut short and switches on what was on. */

@@ -49,7 +49,7 @@ final class Volumes {
                 "keep", !call.at("spec.keepAfterDeleteVm").equals("false")),
             object());
     transaction.record(entry(volume, LedgerEntry.CREATE));
-    return tasks.begin(transaction, "CreateDisk_Task", "", delay, (later, task) -> "", none -> {});
+    return tasks.begin(transaction, "CreateDisk_Task", "", delay, (_, _) -> "", _ -> {});
   }
 
   /** AttachDisk_Task. */
@@ -67,7 +67,7 @@ final class Volumes {
             "file", volume.text("file"));
     transaction.put(vm.with(shown -> shown.withArrayProperty("disks").add(disk)));
     return tasks.begin(
-        transaction, "AttachDisk_Task", moref, delay, (later, task) -> "", none -> {});
+        transaction, "AttachDisk_Task", moref, delay, (_, _) -> "", _ -> {});
   }
 
   /** Deletes the volumes that go with a destroyed virtual machine. */

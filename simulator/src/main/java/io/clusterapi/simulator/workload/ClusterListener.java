@@ -83,14 +83,14 @@ final class ClusterListener {
 
   /** Brings listening in line with what is wanted; runs after any refresh before it. */
   synchronized Future<Void> refresh() {
-    last = last.transform(previous -> applyOnLoop()).otherwiseEmpty();
+    last = last.transform(_ -> applyOnLoop()).otherwiseEmpty();
     return last;
   }
 
   // Never on the caller's thread: it may hold the locks of the load balancer that is asked here.
   private Future<Void> applyOnLoop() {
     Promise<Void> applied = Promise.promise();
-    vertx.runOnContext(go -> apply().onComplete(applied));
+    vertx.runOnContext(_ -> apply().onComplete(applied));
     return applied.future();
   }
 
@@ -104,11 +104,11 @@ final class ClusterListener {
     servedWith = identity;
     instance.ifPresent(next -> trusted = Authority.bundle(next.api().clientAuthority()));
     if (server != null && instance.isPresent()) {
-      return takeOver(instance.get()).onComplete(done -> changed.run());
+      return takeOver(instance.get()).onComplete(_ -> changed.run());
     }
     return stop()
-        .compose(stopped -> instance.map(this::listen).orElse(Future.succeededFuture()))
-        .onComplete(done -> changed.run());
+        .compose(_ -> instance.map(this::listen).orElse(Future.succeededFuture()))
+        .onComplete(_ -> changed.run());
   }
 
   /**
@@ -120,7 +120,7 @@ final class ClusterListener {
     return server
         .updateSSLOptions(options(instance.api()).getSslOptions())
         .onSuccess(
-            updated -> {
+            _ -> {
               servedBy = instance.machineId();
               broken.forEach(HttpConnection::close);
             })
@@ -129,7 +129,7 @@ final class ClusterListener {
 
   private void opened(HttpConnection connection) {
     open.add(connection);
-    connection.closeHandler(closed -> open.remove(connection));
+    connection.closeHandler(_ -> open.remove(connection));
   }
 
   private Future<Void> stop() {

@@ -141,7 +141,7 @@ final class ClusterMachines {
   private void put(NodeHost host) {
     NodeHost before = hosts.put(host.machineId(), host);
     if (before == null || !before.nodeName().equals(host.nodeName())) {
-      idsByNode.computeIfAbsent(host.nodeName(), node -> new ArrayList<>(1)).add(host.machineId());
+      idsByNode.computeIfAbsent(host.nodeName(), _ -> new ArrayList<>(1)).add(host.machineId());
       if (before != null) {
         leaveNode(before);
       }

@@ -43,7 +43,7 @@ record ClusterState(
     String id = UUID.randomUUID().toString();
     EtcdCluster first =
         EtcdCluster.create(part.node().name(), part.peerUrl(), part.clientUrl(), () -> {});
-    long memberId = first.members().get(0).id();
+    long memberId = first.members().getFirst().id();
     return new ClusterState(
         id,
         plan.clusterName(),
@@ -73,6 +73,6 @@ record ClusterState(
   }
 
   String findRegion() {
-    return hosts.isEmpty() ? "none" : hosts.get(0).region();
+    return hosts.isEmpty() ? "none" : hosts.getFirst().region();
   }
 }

@@ -74,7 +74,7 @@ final class HostedPlane {
                 ID,
                 cluster.version(),
                 cluster.port(),
-                etcd.members().get(0).id(),
+                etcd.members().getFirst().id(),
                 identity,
                 identity)),
         etcd.state());
@@ -105,7 +105,7 @@ final class HostedPlane {
     JsonNode found;
     try {
       found = Json.read(data.path("mapRoles").asText("[]").getBytes(StandardCharsets.UTF_8), true);
-    } catch (IOException malformed) {
+    } catch (IOException _) {
       // Nobody is admitted until the user corrects the text.
       return;
     }

@@ -45,10 +45,10 @@ record ImageTools(Vertx vertx) implements NodeTools {
                 .setConnectTimeout(CONNECT_MILLIS)
                 .setIdleTimeout(IDLE_SECONDS));
     return Future.succeededFuture(url)
-        .compose(any -> client.request(new RequestOptions().setAbsoluteURI(url)))
+        .compose(_ -> client.request(new RequestOptions().setAbsoluteURI(url)))
         .compose(ImageTools::fetch)
         .recover(failure -> Future.failedFuture(describe(failure)))
-        .andThen(ended -> client.close())
+        .andThen(_ -> client.close())
         .toCompletionStage();
   }
 
@@ -74,7 +74,7 @@ record ImageTools(Vertx vertx) implements NodeTools {
     Buffer body = Buffer.buffer();
     response
         .exceptionHandler(whole::tryFail)
-        .endHandler(end -> whole.tryComplete(body.getBytes()))
+        .endHandler(_ -> whole.tryComplete(body.getBytes()))
         .handler(
             piece -> {
               if (body.length() + piece.length() <= MOST_MIB << 20) {
@@ -90,7 +90,7 @@ record ImageTools(Vertx vertx) implements NodeTools {
   @Override
   public CompletionStage<Void> sleep(Duration length) {
     CompletableFuture<Void> slept = new CompletableFuture<>();
-    vertx.setTimer(Math.max(1, length.toMillis()), fired -> slept.complete(null));
+    vertx.setTimer(Math.max(1, length.toMillis()), _ -> slept.complete(null));
     return slept;
   }
 

@@ -18,7 +18,7 @@ record Obstacles(Surroundings around) {
               + " the endpoint "
               + plan.endpoint()
               + " serves a cluster whose CA is "
-              + Authority.publicKeyHash(existing.clientAuthorities().get(0))
+              + Authority.publicKeyHash(existing.clientAuthorities().getFirst())
               + ", the CA on this machine is "
               + plan.pki().cluster().publicKeyHash());
     }

@@ -35,7 +35,7 @@ final class PodPorts {
     return connection -> {
       connections.incrementAndGet();
       connection.closeHandler(
-          closed -> {
+          _ -> {
             if (connections.decrementAndGet() == 0) {
               close(name);
             }

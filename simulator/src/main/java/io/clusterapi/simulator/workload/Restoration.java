@@ -20,7 +20,7 @@ final class Restoration {
    */
   static ClusterState fill(
       ClusterState first, ClusterFiles files, EtcdFolder data, Machines machines) {
-    ControlPlaneInstance own = first.instances().get(0);
+    ControlPlaneInstance own = first.instances().getFirst();
     List<NodeHost> hosts = new ArrayList<>();
     for (StoredObject node : files.restoreStore(data.database()).list("", "nodes", null)) {
       String name = node.key().name();
@@ -30,7 +30,7 @@ final class Restoration {
         hosts.add(
             machines
                 .find(id)
-                .filter(machine -> !id.equals(own.machineId()))
+                .filter(_ -> !id.equals(own.machineId()))
                 .filter(machine -> NodeObject.hasKubeletFor(machine, own.api()))
                 .map(machine -> ClusterMachines.host(machine, name, false))
                 .orElseGet(() -> destroyed(name)));

@@ -52,7 +52,7 @@ final class Waits {
   private void remember(Wait<?> wait) {
     waiting.compute(
         wait.endpoint,
-        (endpoint, others) -> {
+        (_, others) -> {
           Set<Wait<?>> all = others == null ? ConcurrentHashMap.newKeySet() : others;
           all.add(wait);
           return all;
@@ -63,7 +63,7 @@ final class Waits {
     AtomicBoolean found = new AtomicBoolean();
     waiting.computeIfPresent(
         wait.endpoint,
-        (endpoint, all) -> {
+        (_, all) -> {
           found.set(all.remove(wait));
           return all.isEmpty() ? null : all;
         });
@@ -83,7 +83,7 @@ final class Waits {
     wait.timer =
         vertx.setTimer(
             Math.max(1, timeout.toMillis()),
-            fired -> {
+            _ -> {
               if (forget(wait)) {
                 wait.result.completeExceptionally(failure.apply(timeout));
               }

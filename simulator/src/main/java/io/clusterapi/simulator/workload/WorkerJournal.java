@@ -43,7 +43,7 @@ final class WorkerJournal {
         ObjectNode change;
         try {
           change = Json.object(line.getBytes(StandardCharsets.UTF_8));
-        } catch (UncheckedIOException | ClassCastException torn) {
+        } catch (UncheckedIOException | ClassCastException _) {
           break;
         }
         if (change.has(FORGOTTEN)) {

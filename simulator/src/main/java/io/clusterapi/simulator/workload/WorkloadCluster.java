@@ -136,7 +136,7 @@ final class WorkloadCluster implements ServedCluster {
   }
 
   private void reconcileAfter(Duration delay) {
-    around.vertx().setTimer(Math.max(1, delay.toMillis()), fired -> reconcileLater());
+    around.vertx().setTimer(Math.max(1, delay.toMillis()), _ -> reconcileLater());
   }
 
   /** A new cluster on its first control plane machine; nothing is served yet. */
@@ -186,7 +186,7 @@ final class WorkloadCluster implements ServedCluster {
   }
 
   private void refreshLater() {
-    around.vertx().runOnContext(go -> listener.refresh());
+    around.vertx().runOnContext(_ -> listener.refresh());
     reconcileLater();
   }
 
@@ -298,7 +298,7 @@ final class WorkloadCluster implements ServedCluster {
     synchronized (etcd) {
       machines.addWorker(machine, node);
       // Some clouds give the ID of a former control plane machine to a worker.
-      machines.instance(machine.id()).ifPresent(former -> save());
+      machines.instance(machine.id()).ifPresent(_ -> save());
     }
     reconcile();
   }
@@ -319,7 +319,7 @@ final class WorkloadCluster implements ServedCluster {
           "error execution phase control-plane-join/etcd: error creating local etcd static pod"
               + " manifest file: "
               + refused.getMessage());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new KubeadmException("error execution phase control-plane-join/etcd: interrupted");
     }
@@ -357,9 +357,9 @@ final class WorkloadCluster implements ServedCluster {
       }
     }
     pods.lookLater();
-    around.vertx().runOnContext(go -> listener.refresh());
+    around.vertx().runOnContext(_ -> listener.refresh());
     if (delay > 0) {
-      around.vertx().setTimer(delay, fired -> notice(machineId));
+      around.vertx().setTimer(delay, _ -> notice(machineId));
     }
     reconcileLater();
     changed.run();
@@ -472,7 +472,7 @@ final class WorkloadCluster implements ServedCluster {
     }
     pods.close();
     Future<Void> controllersEnded = reconciling.ended();
-    return listener.refresh().compose(closed -> controllersEnded).onComplete(closed -> api.close());
+    return listener.refresh().compose(_ -> controllersEnded).onComplete(_ -> api.close());
   }
 
   /** Stops serving and forgets everything. */
@@ -486,7 +486,7 @@ final class WorkloadCluster implements ServedCluster {
       etcdLedger.end();
     }
     pods.close();
-    listener.refresh().onComplete(closed -> api.close());
+    listener.refresh().onComplete(_ -> api.close());
     store.detach();
     files.delete();
   }

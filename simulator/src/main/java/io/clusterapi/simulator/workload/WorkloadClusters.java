@@ -258,7 +258,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
                                     + " s: "
                                     + obstacles.whyUnreachable(begun.plan(), machine)))
                     .thenCompose(
-                        reached ->
+                        _ ->
                             blocking(
                                 () -> {
                                   begun.cluster().initialize(begun.plan());
@@ -361,7 +361,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     byEndpoint
         .computeIfAbsent(
             described.endpoint(),
-            endpoint -> {
+            _ -> {
               ClusterState state = HostedPlane.firstState(described);
               return WorkloadCluster.load(
                   around, new ClusterFiles(folder.resolve(state.id())), state, waits::poke);
@@ -395,7 +395,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
                         config.endpoint(),
                         () -> admit(machine, config),
                         around.settings().joinTimeout(),
-                        waited ->
+                        _ ->
                             new KubeadmException(
                                 "the API server at "
                                     + config.endpoint()
@@ -419,7 +419,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     hosted.ifPresent(config::check);
     return hosted
         .filter(cloud -> cloud.gate().admits(machine, HostedPlane.readMappings(cluster.store())))
-        .map(cloud -> cluster);
+        .map(_ -> cluster);
   }
 
   @Override
@@ -445,7 +445,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   }
 
   private void note(String machineId, WorkloadCluster cluster) {
-    byMachine.computeIfAbsent(machineId, id -> ConcurrentHashMap.newKeySet()).add(cluster);
+    byMachine.computeIfAbsent(machineId, _ -> ConcurrentHashMap.newKeySet()).add(cluster);
   }
 
   /** The clusters a machine is part of: one, or for a moment the one it was part of before too. */
@@ -482,7 +482,7 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
     } catch (RejectedExecutionException e) {
       // The engine was stopped first, and its servers with it; what there is to keep is on disk.
       LOG.log(Level.FINE, "the engine of the workload API servers had stopped", e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       LOG.log(Level.INFO, "not every workload API server had stopped: {0}", e.toString());

@@ -115,14 +115,14 @@ public final class AwsCluster {
                         .scheme(LoadBalancerSchemeEnum.INTERNET_FACING)
                         .subnets(publicSubnets))
             .loadBalancers()
-            .get(0);
+            .getFirst();
     targetGroup =
         clients
             .balancing
             .createTargetGroup(
                 r -> r.name(name + "-t").protocol(ProtocolEnum.TCP).port(6443).vpcId(vpc))
             .targetGroups()
-            .get(0);
+            .getFirst();
     clients.balancing.createListener(
         r ->
             r.loadBalancerArn(balancer.loadBalancerArn())
@@ -147,7 +147,7 @@ public final class AwsCluster {
                             .build(),
                         Filter.builder().name("architecture").values("x86_64").build()))
         .images()
-        .get(0)
+        .getFirst()
         .imageId();
   }
 
@@ -159,7 +159,7 @@ public final class AwsCluster {
               .minCount(1)
               .maxCount(1)
               .keyName("default")
-              .subnetId(privateSubnets.get(0))
+              .subnetId(privateSubnets.getFirst())
               .securityGroupIds(group)
               .iamInstanceProfile(p -> p.name("nodes.cluster-api-provider-aws.sigs.k8s.io"))
               .tagSpecifications(named(ResourceType.INSTANCE, "c-node"));
@@ -172,7 +172,7 @@ public final class AwsCluster {
             r.userData(
                 Base64.getEncoder().encodeToString(userData.getBytes(StandardCharsets.UTF_8))))
         .instances()
-        .get(0)
+        .getFirst()
         .instanceId();
   }
 

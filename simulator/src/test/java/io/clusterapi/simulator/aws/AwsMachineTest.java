@@ -76,7 +76,7 @@ class AwsMachineTest {
     simulator =
         Simulator.start(
             SimulatorSettings.in(folder),
-            (vertx, data, endpoints, machines, ledger, clock) -> kubeadm);
+            (_, _, _, _, _, _) -> kubeadm);
     aws = new AwsClients(simulator.uri(), "AKIDEXAMPLE");
   }
 
@@ -90,9 +90,9 @@ class AwsMachineTest {
     return aws.ec2
         .describeInstances(r -> r.instanceIds(id))
         .reservations()
-        .get(0)
+        .getFirst()
         .instances()
-        .get(0);
+        .getFirst();
   }
 
   private void awaitState(String id, InstanceStateName state) {
@@ -128,7 +128,7 @@ class AwsMachineTest {
 
     Instance shown = instance(id);
     assertThat(shown.privateDnsName()).isEqualTo("ip-10-0-1-4.eu-central-1.compute.internal");
-    assertThat(shown.networkInterfaces().get(0).groups().get(0).groupId()).isEqualTo(cluster.group);
+    assertThat(shown.networkInterfaces().getFirst().groups().getFirst().groupId()).isEqualTo(cluster.group);
     assertThat(shown.iamInstanceProfile().arn()).contains("nodes.cluster-api-provider-aws");
     assertThat(shown.blockDeviceMappings()).hasSize(1);
     Machine machine = simulator.machines().find(id).orElseThrow();
@@ -243,8 +243,8 @@ class AwsMachineTest {
 
   @Test
   void theSameTokenGivesTheSameInstance() {
-    String first = cluster.run(r -> r.clientToken("uid-1")).instances().get(0).instanceId();
-    String again = cluster.run(r -> r.clientToken("uid-1")).instances().get(0).instanceId();
+    String first = cluster.run(r -> r.clientToken("uid-1")).instances().getFirst().instanceId();
+    String again = cluster.run(r -> r.clientToken("uid-1")).instances().getFirst().instanceId();
     assertThat(again).isEqualTo(first);
     assertThat(code(() -> cluster.run(r -> r.clientToken("uid-1").instanceType("t3.large"))))
         .isEqualTo("IdempotentParameterMismatch");
@@ -287,7 +287,7 @@ class AwsMachineTest {
                         aws.balancing
                             .describeLoadBalancers(r -> r.names("c-apiserver"))
                             .loadBalancers()
-                            .get(0)
+                            .getFirst()
                             .state()
                             .code())
                     .isEqualTo(LoadBalancerStateEnum.ACTIVE));
@@ -305,7 +305,7 @@ class AwsMachineTest {
             aws.balancing
                 .describeTargetHealth(r -> r.targetGroupArn(group))
                 .targetHealthDescriptions()
-                .get(0)
+                .getFirst()
                 .targetHealth()
                 .state())
         .isEqualTo(TargetHealthStateEnum.HEALTHY);
@@ -318,7 +318,7 @@ class AwsMachineTest {
             aws.balancing
                 .describeTargetHealth(r -> r.targetGroupArn(group))
                 .targetHealthDescriptions()
-                .get(0)
+                .getFirst()
                 .targetHealth()
                 .state())
         .isEqualTo(TargetHealthStateEnum.UNUSED);
@@ -407,11 +407,11 @@ class AwsMachineTest {
   @Test
   void faultsThrottleCutAndShowThePast() throws Exception {
     put("[{\"action\":\"ec2:RunInstances\",\"kind\":\"throttle\",\"count\":1}]");
-    assertThat(code(() -> cluster.run(r -> {}))).isEqualTo("RequestLimitExceeded");
+    assertThat(code(() -> cluster.run(_ -> {}))).isEqualTo("RequestLimitExceeded");
     put("[{\"action\":\"ec2:RunInstances\",\"kind\":\"fail-after\",\"count\":1}]");
     Assertions.assertThatThrownBy(() -> cluster.run(r -> r.clientToken("uid-2")))
         .isInstanceOf(SdkClientException.class);
-    String id = cluster.run(r -> r.clientToken("uid-2")).instances().get(0).instanceId();
+    String id = cluster.run(r -> r.clientToken("uid-2")).instances().getFirst().instanceId();
     assertThat(simulator.ledger().live())
         .filteredOn(entry -> entry.type().equals("instance"))
         .extracting(LedgerEntry::id)
@@ -422,7 +422,7 @@ class AwsMachineTest {
     put("[{\"action\":\"ec2:Describe*\",\"kind\":\"stale\",\"millis\":60000}]");
     assertThat(aws.ec2.describeInstances().reservations()).isEmpty();
     put("[{\"action\":\"\",\"kind\":\"quota\",\"resource\":\"instance\",\"limit\":1}]");
-    assertThat(code(() -> cluster.run(r -> {}))).isEqualTo("InstanceLimitExceeded");
+    assertThat(code(() -> cluster.run(_ -> {}))).isEqualTo("InstanceLimitExceeded");
     put("[{\"action\":\"ec2:*\",\"kind\":\"error\",\"status\":500,\"count\":1}]");
     assertThat(code(() -> aws.ec2.describeVpcs())).isEqualTo("InternalError");
     put("[]");

@@ -35,7 +35,7 @@ class AwsNetworkTest {
     simulator =
         Simulator.start(
             SimulatorSettings.in(folder),
-            (vertx, data, endpoints, machines, ledger, clock) -> new RecordingKubeadm());
+            (_, _, _, _, _, _) -> new RecordingKubeadm());
     aws = new AwsClients(simulator.uri(), "AKIDEXAMPLE");
   }
 
@@ -96,7 +96,7 @@ class AwsNetworkTest {
                     r.filters(
                         filter("tag:sigs.k8s.io/cluster-api-provider-aws/cluster/c", "owned")))
             .vpcs()
-            .get(0);
+            .getFirst();
     assertThat(vpc.vpcId()).isEqualTo(cluster.vpc);
     assertThat(vpc.cidrBlock()).isEqualTo("10.0.0.0/16");
     assertThat(vpc.tags()).anyMatch(tag -> tag.key().equals("Name") && tag.value().equals("c-vpc"));
@@ -111,13 +111,13 @@ class AwsNetworkTest {
     List<Subnet> subnets =
         aws.ec2.describeSubnets(r -> r.filters(filter("vpc-id", cluster.vpc))).subnets();
     assertThat(subnets).hasSize(6);
-    assertThat(subnets.get(0).availabilityZone()).isEqualTo("eu-central-1a");
-    assertThat(subnets.get(0).availableIpAddressCount()).isEqualTo(250); // the NAT gateway has one
+    assertThat(subnets.getFirst().availabilityZone()).isEqualTo("eu-central-1a");
+    assertThat(subnets.getFirst().availableIpAddressCount()).isEqualTo(250); // the NAT gateway has one
     assertThat(
             aws.ec2
                 .describeInternetGateways(r -> r.filters(filter("attachment.vpc-id", cluster.vpc)))
                 .internetGateways()
-                .get(0)
+                .getFirst()
                 .internetGatewayId())
         .isEqualTo(cluster.gateway);
     assertThat(
@@ -125,7 +125,7 @@ class AwsNetworkTest {
                 .describeRouteTables(
                     r -> r.filters(filter("association.subnet-id", cluster.privateSubnets.get(1))))
                 .routeTables()
-                .get(0)
+                .getFirst()
                 .routes())
         .anyMatch(
             route ->
@@ -162,7 +162,7 @@ class AwsNetworkTest {
 
     assertThat(code(() -> aws.ec2.deleteVpc(r -> r.vpcId(cluster.vpc))))
         .isEqualTo("DependencyViolation");
-    assertThat(code(() -> aws.ec2.deleteSubnet(r -> r.subnetId(cluster.publicSubnets.get(0)))))
+    assertThat(code(() -> aws.ec2.deleteSubnet(r -> r.subnetId(cluster.publicSubnets.getFirst()))))
         .isEqualTo("DependencyViolation");
     assertThat(
             code(
@@ -172,10 +172,10 @@ class AwsNetworkTest {
         .isEqualTo("DependencyViolation");
     assertThat(code(() -> aws.ec2.deleteInternetGateway(r -> r.internetGatewayId(cluster.gateway))))
         .isEqualTo("DependencyViolation");
-    assertThat(code(() -> aws.ec2.releaseAddress(r -> r.allocationId(cluster.addresses.get(0)))))
+    assertThat(code(() -> aws.ec2.releaseAddress(r -> r.allocationId(cluster.addresses.getFirst()))))
         .isEqualTo("AuthFailure");
     assertThat(
-            code(() -> aws.ec2.deleteRouteTable(r -> r.routeTableId(cluster.routeTables.get(0)))))
+            code(() -> aws.ec2.deleteRouteTable(r -> r.routeTableId(cluster.routeTables.getFirst()))))
         .isEqualTo("DependencyViolation");
 
     aws.balancing.deleteLoadBalancer(r -> r.loadBalancerArn(cluster.balancer.loadBalancerArn()));
@@ -229,10 +229,10 @@ class AwsNetworkTest {
     aws.ec2.authorizeSecurityGroupIngress(r -> r.groupId(cluster.group).ipPermissions(api, ipInIp));
 
     SecurityGroup shown =
-        aws.ec2.describeSecurityGroups(r -> r.groupIds(cluster.group)).securityGroups().get(0);
+        aws.ec2.describeSecurityGroups(r -> r.groupIds(cluster.group)).securityGroups().getFirst();
     assertThat(shown.ipPermissions()).hasSize(2);
-    assertThat(shown.ipPermissions().get(0).ipRanges().get(0).description()).isEqualTo("inside");
-    assertThat(shown.ipPermissions().get(0).userIdGroupPairs().get(0).groupId()).isEqualTo(other);
+    assertThat(shown.ipPermissions().get(0).ipRanges().getFirst().description()).isEqualTo("inside");
+    assertThat(shown.ipPermissions().get(0).userIdGroupPairs().getFirst().groupId()).isEqualTo(other);
     assertThat(shown.ipPermissions().get(1).ipProtocol()).isEqualTo("4");
     assertThat(shown.ipPermissions().get(1).fromPort()).isNull();
     assertThat(shown.ipPermissionsEgress()).hasSize(1);
@@ -327,7 +327,7 @@ class AwsNetworkTest {
             aws.ec2
                 .describeInstanceTypes(r -> r.instanceTypesWithStrings("m6g.large"))
                 .instanceTypes()
-                .get(0)
+                .getFirst()
                 .processorInfo()
                 .supportedArchitecturesAsStrings())
         .containsExactly("arm64");

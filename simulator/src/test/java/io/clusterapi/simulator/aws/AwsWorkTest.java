@@ -108,7 +108,7 @@ class AwsWorkTest {
   /** Launches an instance, and finds it as the provider does. */
   private String launch(String subnet) {
     String token = "machine-" + made++;
-    String image = Inventory.images("eu-central-1").get(0).id();
+    String image = Inventory.images("eu-central-1").getFirst().id();
     String id =
         field(
             call(

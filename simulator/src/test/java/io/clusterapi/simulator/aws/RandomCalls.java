@@ -31,7 +31,7 @@ final class RandomCalls {
                   "AvailabilityZone",
                   "eu-central-1" + "abc".charAt(n % 3)));
     }
-    add(n -> ec2("CreateInternetGateway"));
+    add(_ -> ec2("CreateInternetGateway"));
     add(
         n ->
             ec2(
@@ -40,7 +40,7 @@ final class RandomCalls {
                 any(ResourceType.INTERNET_GATEWAY, n),
                 "VpcId",
                 any(ResourceType.VPC, n / 7)));
-    add(n -> ec2("AllocateAddress", "Domain", "vpc"));
+    add(_ -> ec2("AllocateAddress", "Domain", "vpc"));
     add(
         n ->
             ec2(
@@ -140,13 +140,13 @@ final class RandomCalls {
     add(n -> balancing("DeleteListener", "ListenerArn", any(ResourceType.LISTENER, n)));
     for (int i = 0; i < 4; i++) {
       add(
-          n -> {
+          _ -> {
             cloud.tick();
             return "tick";
           });
     }
     add(
-        n -> {
+        _ -> {
           cloud.restart();
           return "restart";
         });
@@ -200,7 +200,7 @@ final class RandomCalls {
     return ec2(
         "RunInstances",
         "ImageId",
-        Inventory.images("eu-central-1").get(0).id(),
+        Inventory.images("eu-central-1").getFirst().id(),
         "InstanceType",
         "m5.large",
         "MinCount",

@@ -50,7 +50,7 @@ final class ScriptedCloud implements AutoCloseable {
             world,
             new Faults(),
             AwsSettings.defaults(),
-            (delay, act) -> later.add(act),
+            (_, act) -> later.add(act),
             LoopbackAddresses.of(LoopbackAddresses.DEFAULT),
             machines);
     cloud.resume();

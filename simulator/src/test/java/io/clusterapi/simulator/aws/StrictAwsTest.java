@@ -34,7 +34,7 @@ class StrictAwsTest {
     simulator =
         Simulator.start(
             SimulatorSettings.in(folder),
-            (vertx, data, endpoints, machines, ledger, clock) -> new RecordingKubeadm());
+            (_, _, _, _, _, _) -> new RecordingKubeadm());
     aws = new AwsClients(simulator.uri(), "AKIDEXAMPLE");
   }
 

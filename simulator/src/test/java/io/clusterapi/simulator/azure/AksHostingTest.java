@@ -86,7 +86,7 @@ class AksHostingTest extends OnAks {
             "count: 2, osType: Windows, nodeLabels: {a: b}, nodeTaints: ['k=v:NoSchedule']"));
     try (KubernetesClient client = connect(kubeconfig("Admin"))) {
       awaitReady(client, "win", "v1.32.3", "v1.32.3");
-      Node first = nodes(client, "win").get(0);
+      Node first = nodes(client, "win").getFirst();
       assertThat(first.getMetadata().getLabels())
           .containsEntry("a", "b")
           .containsEntry("kubernetes.io/os", "windows");
@@ -117,7 +117,7 @@ class AksHostingTest extends OnAks {
 
       done(arm.post(POOLS + "win/deleteMachines", "{\"machineNames\":[\"akswin000000\"]}"));
       awaitReady(client, "win", "v1.33.0");
-      assertThat(nodes(client, "win").get(0).getMetadata().getName()).isEqualTo("akswin000001");
+      assertThat(nodes(client, "win").getFirst().getMetadata().getName()).isEqualTo("akswin000001");
 
       done(arm.post(CLUSTER + "/stop"));
       await()

@@ -18,7 +18,7 @@ class AksRulesTest extends OnAks {
 
   @Override
   Simulator.KubernetesFactory kubernetes() {
-    return (vertx, data, endpoints, machines, ledger, clock) -> new RecordingKubeadm();
+    return (_, _, _, _, _, _) -> new RecordingKubeadm();
   }
 
   @Test

@@ -37,7 +37,7 @@ class AzureCloudTest {
   @BeforeEach
   void start() {
     simulator =
-        Simulator.start(SimulatorSettings.in(folder), (v, d, e, m, l, c) -> new RecordingKubeadm());
+        Simulator.start(SimulatorSettings.in(folder), (_, _, _, _, _, _) -> new RecordingKubeadm());
     arm = new ArmRest(simulator.uri());
   }
 

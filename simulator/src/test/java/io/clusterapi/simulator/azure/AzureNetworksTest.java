@@ -33,7 +33,7 @@ class AzureNetworksTest {
   @BeforeAll
   static void start() {
     simulator =
-        Simulator.start(SimulatorSettings.in(folder), (v, d, e, m, l, c) -> new RecordingKubeadm());
+        Simulator.start(SimulatorSettings.in(folder), (_, _, _, _, _, _) -> new RecordingKubeadm());
     arm = new ArmRest(simulator.uri());
     arm.put(GROUP, "{\"location\":\"westeurope\"}");
     make("virtualNetworks/v", network("'10.0.0.0/8','fd00::/56'"));

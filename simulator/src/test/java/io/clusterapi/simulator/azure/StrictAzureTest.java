@@ -50,7 +50,7 @@ class StrictAzureTest {
                     Optional.of(() -> now)),
                 usual.maas(),
                 usual.vsphere()),
-            (v, d, e, m, l, c) -> new RecordingKubeadm());
+            (_, _, _, _, _, _) -> new RecordingKubeadm());
     arm = new ArmRest(simulator.uri());
     arm.put(GROUP, "{\"location\":\"westus\"}");
   }
@@ -147,7 +147,7 @@ class StrictAzureTest {
 
   private List<Integer> countSets(int times) {
     return IntStream.range(0, times)
-        .mapToObj(i -> json(arm.get(SETS)).path("value").size())
+        .mapToObj(_ -> json(arm.get(SETS)).path("value").size())
         .toList();
   }
 }

@@ -35,10 +35,10 @@ class LedgerTest {
           IntStream.rangeClosed(0, Ledger.MOST_KEPT)
               .mapToObj(i -> entry("m" + i, LedgerEntry.CREATE))
               .toList(),
-          stamped -> {});
+          _ -> {});
       assertThat(ledger.live()).hasSize(Ledger.MOST_KEPT + 1);
       ledger.append(entry("m0", LedgerEntry.DELETE));
-      assertThat(ledger.live().get(0).id()).isEqualTo("m1");
+      assertThat(ledger.live().getFirst().id()).isEqualTo("m1");
       ledger.append(entry("m1", LedgerEntry.DELETE));
       assertThat(ledger.live()).hasSize(Ledger.MOST_KEPT - 1);
     }

@@ -44,7 +44,7 @@ class MaasCloudTest {
     simulator =
         Simulator.start(
             SimulatorSettings.in(folder),
-            (vertx, data, endpoints, machines, ledger, clock) -> new RecordingKubeadm());
+            (_, _, _, _, _, _) -> new RecordingKubeadm());
     maas = new MaasRest(simulator.uri(), MaasCloud.API_KEY);
   }
 

@@ -42,7 +42,7 @@ class ScriptRunTest {
                 MachineFiles.inMemory(),
                 ScriptRunTest::program,
                 Runnable::run,
-                line -> {},
+                _ -> {},
                 true,
                 new HashMap<>())
             .run(ShellScript.parseCompound(script), List.of("script", "first"))
@@ -62,11 +62,11 @@ class ScriptRunTest {
 
   private static CompletionStage<Integer> program(
       List<String> words, byte[] input, ByteArrayOutputStream output) {
-    if (words.get(0).equals("echo")) {
+    if (words.getFirst().equals("echo")) {
       output.writeBytes((String.join(" ", words.subList(1, words.size())) + "\n").getBytes(UTF_8));
-    } else if (words.get(0).equals("cat")) {
+    } else if (words.getFirst().equals("cat")) {
       output.writeBytes(input);
     }
-    return CompletableFuture.completedFuture(words.get(0).equals("false") ? 1 : 0);
+    return CompletableFuture.completedFuture(words.getFirst().equals("false") ? 1 : 0);
   }
 }

@@ -26,7 +26,7 @@ class VSphereCloudTest {
     simulator =
         Simulator.start(
             SimulatorSettings.in(folder),
-            (vertx, data, endpoints, machines, ledger, clock) -> new RecordingKubeadm());
+            (_, _, _, _, _, _) -> new RecordingKubeadm());
     client = new VimClient(simulator.uri());
     client.login("simulated-password");
   }

@@ -131,7 +131,7 @@ class EtcdOverPortForwardTest {
   }
 
   private ClusterView view() {
-    return cloud.clusters.clusters().get(0);
+    return cloud.clusters.clusters().getFirst();
   }
 
   private static final ByteString KEY = ByteString.copyFromUtf8("a");
@@ -184,7 +184,7 @@ class EtcdOverPortForwardTest {
         .get()
         .getStatus()
         .getContainerStatuses()
-        .get(0)
+        .getFirst()
         .getReady();
   }
 

@@ -50,7 +50,7 @@ class EtcdStorageTest {
   void start() {
     cloud = new TestCloud(folder, PATIENCE);
     nodes = List.of(cloud.init().hostname());
-    simulated = cloud.clusters.findEtcd(cloud.clusters.clusters().get(0).name()).orElseThrow();
+    simulated = cloud.clusters.findEtcd(cloud.clusters.clusters().getFirst().name()).orElseThrow();
   }
 
   @AfterEach
@@ -69,7 +69,7 @@ class EtcdStorageTest {
     simulated.alarm(simulated.members().get(1).id(), "CORRUPT", true);
 
     try (SnapshotStream snapshot =
-        connect(PATIENCE).snapshot(List.of(nodes.get(0), corrupt.hostname(), sound.hostname()))) {
+        connect(PATIENCE).snapshot(List.of(nodes.getFirst(), corrupt.hostname(), sound.hostname()))) {
       byte[] file = snapshot.readAllBytes();
 
       assertThat(snapshot.nodeName()).isEqualTo(sound.hostname());
@@ -98,7 +98,7 @@ class EtcdStorageTest {
         assertThat(snapshot.readAllBytes()).hasSizeGreaterThan(MIB);
       }
       assertThat(proxy.requested()).isNotEmpty();
-      connection.survey(6443, PATIENCE).readUsage(nodes.get(0));
+      connection.survey(6443, PATIENCE).readUsage(nodes.getFirst());
       assertThat(proxy.requested()).as("no local end of a tunnel").containsOnly(cloud.endpoint());
     }
   }
@@ -106,7 +106,7 @@ class EtcdStorageTest {
   @Test
   void aDamagedSnapshotNeverEndsNormally() {
     Etcd etcd = connect(PATIENCE);
-    assertFails(etcd, SnapshotFault.CUT, "read a snapshot of etcd on " + nodes.get(0));
+    assertFails(etcd, SnapshotFault.CUT, "read a snapshot of etcd on " + nodes.getFirst());
     assertFails(etcd, SnapshotFault.FLIPPED_BYTE, "does not match etcd's SHA-256");
   }
 
@@ -137,16 +137,16 @@ class EtcdStorageTest {
   void aFullDatabaseNeedsCompactionAndDefragmentationBeforeItsAlarmEnds() {
     Etcd etcd = connect(PATIENCE);
     simulated.fill(new Contents(MIB, 2047L * MIB, 0, null));
-    var alarm = etcd.view(nodes).alarms().get(0);
+    var alarm = etcd.view(nodes).alarms().getFirst();
 
-    etcd.defragment(nodes.get(0));
-    etcd.compact(nodes.get(0));
+    etcd.defragment(nodes.getFirst());
+    etcd.compact(nodes.getFirst());
     etcd.disarmNoSpace(nodes, alarm.memberId());
     assertThat(etcd.databases(nodes)).containsValue(new EtcdDatabase(2048L * MIB, MIB));
     assertThat(etcd.view(nodes).alarms()).containsExactly(alarm);
 
-    etcd.compact(nodes.get(0));
-    etcd.defragment(nodes.get(0));
+    etcd.compact(nodes.getFirst());
+    etcd.defragment(nodes.getFirst());
     etcd.disarmNoSpace(nodes, alarm.memberId());
     assertThat(etcd.view(nodes).alarms()).isEmpty();
   }

@@ -129,7 +129,7 @@ class KubeadmJoinTest {
       cloud.createToken(client, Instant.now().plusSeconds(900));
       cloud.kubeadm(worker, "join", cloud.joinConfig(false)).join();
       await().until(() -> client.nodes().withName(worker.hostname()).get() == null);
-      assertThat(cloud.clusters.clusters().get(0).machines()).doesNotContain(worker.id());
+      assertThat(cloud.clusters.clusters().getFirst().machines()).doesNotContain(worker.id());
     }
   }
 
@@ -166,7 +166,7 @@ class KubeadmJoinTest {
       cloud.createToken(client, Instant.now().plusSeconds(900));
       CommandResult result = cloud.kubeadm(cloud.machine(2), "join", cloud.joinConfig(true)).join();
       assertThat(result.output()).contains("/etc/kubernetes/pki/ca.crt");
-      assertThat(cloud.clusters.clusters().get(0).members()).hasSize(1);
+      assertThat(cloud.clusters.clusters().getFirst().members()).hasSize(1);
     }
   }
 
@@ -177,12 +177,12 @@ class KubeadmJoinTest {
     try (KubernetesClient client = cloud.client()) {
       cloud.createToken(client, Instant.now().plusSeconds(900));
       CompletableFuture<Machine> joining = Background.supply(() -> cloud.joinControlPlane(2));
-      await().until(() -> cloud.clusters.clusters().get(0).members().size() == 2);
-      ClusterView before = cloud.clusters.clusters().get(0);
+      await().until(() -> cloud.clusters.clusters().getFirst().members().size() == 2);
+      ClusterView before = cloud.clusters.clusters().getFirst();
       assertThat(before.members().get(1).name()).isEmpty();
       assertThat(before.voters()).isEqualTo(1);
       String name = joining.join().hostname();
-      ClusterView after = cloud.clusters.clusters().get(0);
+      ClusterView after = cloud.clusters.clusters().getFirst();
       assertThat(after.members().get(1).name()).isEqualTo(name);
       assertThat(after.voters()).isEqualTo(2);
     }
@@ -202,7 +202,7 @@ class KubeadmJoinTest {
               () ->
                   assertThat(client.nodes().withName(first.hostname()).get().getMetadata().getUid())
                       .isEqualTo(version));
-      ClusterView view = cloud.clusters.clusters().get(0);
+      ClusterView view = cloud.clusters.clusters().getFirst();
       assertThat(view.members()).hasSize(2);
       assertThat(view.healthyVoters()).isEqualTo(2);
       cloud.destroy(first);
@@ -219,14 +219,14 @@ class KubeadmJoinTest {
     try (KubernetesClient client = cloud.client()) {
       cloud.createToken(client, Instant.now().plusSeconds(900));
       cloud.deregister(first);
-      await().until(() -> !cloud.clusters.clusters().get(0).served());
+      await().until(() -> !cloud.clusters.clusters().getFirst().served());
       cloud.register(first);
-      await().until(() -> cloud.clusters.clusters().get(0).served());
+      await().until(() -> cloud.clusters.clusters().getFirst().served());
       assertThat(client.nodes().list().getItems()).hasSize(1);
       cloud.powerOff(first);
-      await().until(() -> !cloud.clusters.clusters().get(0).served());
+      await().until(() -> !cloud.clusters.clusters().getFirst().served());
       cloud.powerOn(first);
-      await().until(() -> cloud.clusters.clusters().get(0).served());
+      await().until(() -> cloud.clusters.clusters().getFirst().served());
       assertThat(client.nodes().list().getItems()).hasSize(1);
     }
   }

@@ -92,11 +92,11 @@ class PodProcessesTest {
             () ->
                 client.pods().inNamespace("default").withLabel(label).list().getItems().size()
                     == 1);
-    return client.pods().inNamespace("default").withLabel(label).list().getItems().get(0);
+    return client.pods().inNamespace("default").withLabel(label).list().getItems().getFirst();
   }
 
   private static ProcessHandle process(Pod pod) {
-    ContainerStatus status = pod.getStatus().getContainerStatuses().get(0);
+    ContainerStatus status = pod.getStatus().getContainerStatuses().getFirst();
     long pid = Long.parseLong(status.getContainerID().substring("process://".length()));
     return ProcessHandle.of(pid).orElseThrow();
   }
@@ -180,9 +180,9 @@ class PodProcessesTest {
         .untilAsserted(
             () -> {
               Pod again = client.pods().resource(first).get();
-              assertThat(again.getStatus().getContainerStatuses().get(0).getRestartCount())
+              assertThat(again.getStatus().getContainerStatuses().getFirst().getRestartCount())
                   .isEqualTo(1);
-              assertThat(again.getStatus().getContainerStatuses().get(0).getReady()).isTrue();
+              assertThat(again.getStatus().getContainerStatuses().getFirst().getReady()).isTrue();
             });
 
     ProcessHandle old = process(client.pods().resource(first).get());
@@ -198,7 +198,7 @@ class PodProcessesTest {
                   .getTemplate()
                   .getSpec()
                   .getContainers()
-                  .get(0)
+                  .getFirst()
                   .getEnv()
                   .get(2)
                   .setValue("two");
@@ -410,7 +410,7 @@ class PodProcessesTest {
                 PATIENCE.toSeconds(),
                 TimeUnit.SECONDS);
     assertThat(pod.getStatus().getPhase()).isEqualTo("Pending");
-    assertThat(pod.getStatus().getContainerStatuses().get(0).getState().getWaiting().getReason())
+    assertThat(pod.getStatus().getContainerStatuses().getFirst().getState().getWaiting().getReason())
         .isEqualTo("ErrImagePull");
   }
 }

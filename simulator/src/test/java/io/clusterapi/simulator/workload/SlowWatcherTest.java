@@ -51,7 +51,7 @@ class SlowWatcherTest extends OnWorkloadCluster {
                     CALL_TIMEOUT,
                     List.of()));
         WorkloadConnection connection = clients.connect("default/c1", cloud.kubeconfig());
-        NodeWatch watch = connection.watchNodes(new Reader())) {
+        NodeWatch _ = connection.watchNodes(new Reader())) {
       await().until(() -> !seen.isEmpty());
       try {
         join(0);

@@ -54,7 +54,7 @@ final class TestCloud implements Endpoints, Machines, AutoCloseable {
   private final Map<String, Machine> machines = new LinkedHashMap<>();
   private final Set<String> running = ConcurrentHashMap.newKeySet();
   private final Set<String> targets = new LinkedHashSet<>();
-  private Consumer<Set<String>> changed = hosts -> {};
+  private Consumer<Set<String>> changed = _ -> {};
   WorkloadClusters clusters;
 
   /** Whether the load balancer is like an internal one of Azure. */

@@ -36,7 +36,7 @@ class WatchTimeoutTest extends OnWorkloadCluster {
       long written = writeWhileTheWatchEnds();
 
       List<String> rest = events.lines().toList();
-      JsonNode last = new ObjectMapper().readTree(rest.get(rest.size() - 1));
+      JsonNode last = new ObjectMapper().readTree(rest.getLast());
       assertThat(last.path("type").asText()).isEqualTo("BOOKMARK");
       assertThat(rest.stream().anyMatch(event -> event.contains("at-the-end")))
           .as("the change was sent")
@@ -47,7 +47,7 @@ class WatchTimeoutTest extends OnWorkloadCluster {
   /** The store's lock keeps the server's timer waiting. Returns the revision of the change. */
   private long writeWhileTheWatchEnds() {
     ObjectStore store =
-        cloud.clusters.find(cloud.clusters.clusters().get(0).name()).orElseThrow().store();
+        cloud.clusters.find(cloud.clusters.clusters().getFirst().name()).orElseThrow().store();
     ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
     object.putObject("metadata").put("namespace", "default").put("name", "at-the-end");
     return store.exclusively(

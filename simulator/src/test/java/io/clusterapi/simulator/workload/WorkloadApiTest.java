@@ -117,7 +117,7 @@ class WorkloadApiTest extends OnWorkloadCluster {
           }
         };
     var maps = client.configMaps().inNamespace("default");
-    try (var watch = maps.withLabel("app", "a").watch(watcher)) {
+    try (var _ = maps.withLabel("app", "a").watch(watcher)) {
       maps.resource(map("a", "1")).create();
       maps.resource(map("b", "1")).create();
       maps.withName("a").edit(one -> new ConfigMapBuilder(one).addToData("key", "2").build());
@@ -137,7 +137,7 @@ class WorkloadApiTest extends OnWorkloadCluster {
 
   @Test
   void anInformerFollowsTheNodesOverTheEndOfTheMachineThatServedIt() {
-    Machine first = cloud.machines().get(0);
+    Machine first = cloud.machines().getFirst();
     cloud.joinControlPlane(2);
     cloud.joinControlPlane(3);
     try (var informer = client.nodes().inform()) {
@@ -238,8 +238,8 @@ class WorkloadApiTest extends OnWorkloadCluster {
   @Test
   void whatAManagerStopsApplyingGoesAlsoWhenItWasWrittenByAnUpdateBefore() {
     ConfigMap made = client.configMaps().inNamespace("default").resource(map("own", "x")).create();
-    made.getMetadata().getManagedFields().get(0).setManager("addons");
-    made.getMetadata().getManagedFields().get(0).setOperation("Apply");
+    made.getMetadata().getManagedFields().getFirst().setManager("addons");
+    made.getMetadata().getManagedFields().getFirst().setOperation("Apply");
     client.configMaps().resource(made).update();
 
     ConfigMap other =

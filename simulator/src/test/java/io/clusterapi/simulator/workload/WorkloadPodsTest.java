@@ -34,7 +34,7 @@ class WorkloadPodsTest extends OnWorkloadCluster {
                             .getStatus()
                             .getReadyReplicas())
                     .isEqualTo(1));
-    String pod = pods().get(0).getMetadata().getName();
+    String pod = pods().getFirst().getMetadata().getName();
     // The client turns the answer 429 into false and any other refusal into an exception.
     assertThat(client.pods().inNamespace("app").withName(pod).evict()).isFalse();
     Machine two = worker(5);
@@ -121,7 +121,7 @@ class WorkloadPodsTest extends OnWorkloadCluster {
 
   private List<String> etcdImages() {
     return client.pods().inAnyNamespace().withLabel("component", "etcd").list().getItems().stream()
-        .map(pod -> pod.getSpec().getContainers().get(0).getImage())
+        .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
         .toList();
   }
 
@@ -129,10 +129,10 @@ class WorkloadPodsTest extends OnWorkloadCluster {
   void podsOfAMachineThatIsOffAreNotReadyAndWaitForIt() {
     Machine one = worker(4);
     deploy(1);
-    await().untilAsserted(() -> assertThat(ready(pods().get(0))).isTrue());
+    await().untilAsserted(() -> assertThat(ready(pods().getFirst())).isTrue());
     cloud.powerOff(one);
-    await().untilAsserted(() -> assertThat(ready(pods().get(0))).isFalse());
-    client.pods().inNamespace("app").withName(pods().get(0).getMetadata().getName()).delete();
+    await().untilAsserted(() -> assertThat(ready(pods().getFirst())).isFalse());
+    client.pods().inNamespace("app").withName(pods().getFirst().getMetadata().getName()).delete();
     assertThat(pods()).anyMatch(pod -> pod.getMetadata().getDeletionTimestamp() != null);
     cloud.powerOn(one);
     await().untilAsserted(() -> assertThat(pods()).hasSize(1).allMatch(OnWorkloadCluster::ready));

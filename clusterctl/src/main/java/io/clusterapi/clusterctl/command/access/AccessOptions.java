@@ -83,7 +83,7 @@ final class AccessOptions {
                   .at("/spec/cluster/certificate-authority-data")
                   .binaryValue())
           .map(pem -> new String(pem, UTF_8));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -96,7 +96,7 @@ final class AccessOptions {
     AccessCache cache = cache(terminal);
     try {
       cache.put(access);
-    } catch (IOException e) {
+    } catch (IOException _) {
       terminal.warn(
           cache.file() + " cannot be written, so each kubectl command asks for a new credential.");
     }
@@ -115,7 +115,7 @@ final class AccessOptions {
   void use(Access access, String program, Terminal terminal) {
     Kubeconfig plane = management.read(terminal);
     String name = plane.server().getAuthority() + "/" + contextName(terminal);
-    KubeconfigFile file = new KubeconfigFile(management.files(terminal).get(0).toAbsolutePath());
+    KubeconfigFile file = new KubeconfigFile(management.files(terminal).getFirst().toAbsolutePath());
     file.use(
         access.toConfig(name, pluginCommand(program, terminal), files(terminal)), plane.context());
     terminal.out().printf("The current context of %s is %s.%n", file.path(), name);

@@ -91,7 +91,7 @@ final class GetCertificates implements Runnable {
     if (within != null) {
       throw new Failure(
           "These certificates expire within " + within.words() + ".",
-          entries.get(0).end().isBefore(now)
+          entries.getFirst().end().isBefore(now)
               ? "A cluster cannot renew certificates that have already expired: follow"
                   + " \"Recover an expired cluster\" in docs/guide/certificates.md."
               : "Renew a Machine's certificates with clusterctl rollout restart, and a CA with"

@@ -111,7 +111,7 @@ public final class DeleteCluster implements Runnable {
     }
     try {
       follow(api, namespace);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure(
           "Interrupted; the deletion continues.",

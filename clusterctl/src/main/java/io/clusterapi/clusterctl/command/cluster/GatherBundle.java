@@ -76,7 +76,7 @@ public final class GatherBundle implements Runnable {
           "--max-clusters is " + mostClusters + ", but must not be negative.", "Use 0 or more.");
     }
     // The summary names what the API would warn of.
-    ApiClient api = ApiClient.of(plane.read(terminal), warning -> {});
+    ApiClient api = ApiClient.of(plane.read(terminal), _ -> {});
     Scope scope =
         cluster.isEmpty() && namespace.isEmpty()
             ? SupportBundle.findWidestScope(api)

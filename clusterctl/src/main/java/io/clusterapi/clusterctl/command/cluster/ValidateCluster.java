@@ -74,7 +74,7 @@ final class ValidateCluster implements Callable<Integer> {
             .orElseThrow(() -> Management.noCluster(namespace, name));
     Validation validation =
         new Validation(
-            api, cluster, request, output == null ? terminal.err()::println : line -> {});
+            api, cluster, request, output == null ? terminal.err()::println : _ -> {});
     return Interruptions.guard(
         () -> terminal.err().println("Interrupted. Cleaning up."), () -> print(validation.run()));
   }

@@ -183,14 +183,14 @@ final class GenerateCluster implements Runnable {
 
   private boolean isStored(ObjectNode object) {
     try {
-      return ApiClient.of(readKubeconfig(), warning -> {})
+      return ApiClient.of(readKubeconfig(), _ -> {})
           .get(
               object.path("apiVersion").asText(),
               object.path("kind").asText(),
               object.at("/metadata/namespace").asText(),
               object.at("/metadata/name").asText())
           .isPresent();
-    } catch (Failure noApi) {
+    } catch (Failure _) {
       terminal
           .err()
           .println(

@@ -157,7 +157,7 @@ final class GeneratePolicy implements Runnable {
               .formatted(String.join(" and ", found)),
           choice());
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   /** A policy for a part of a cluster's objects would lack rights without a word. */

@@ -121,7 +121,7 @@ final class GenerateProvider implements Runnable {
     }
     try {
       Files.writeString(terminal.workingDirectory().resolve(file), text);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw Text.failure(
           "--write-to specifies " + file + ", which cannot be written.",
           "Specify a file in an existing, writable directory.");

@@ -136,7 +136,7 @@ public final class Login implements Runnable {
           && server.getPort() <= 65_535) {
         return server;
       }
-    } catch (IllegalArgumentException malformed) {
+    } catch (IllegalArgumentException _) {
       throw refuseUrl();
     }
     throw refuseUrl();
@@ -183,7 +183,7 @@ public final class Login implements Runnable {
             server,
             saved.authority(),
             Optional.ofNullable(fingerprint).flatMap(Fingerprint::parse),
-            Optional.of(consent).filter(any -> terminal.interactive()))
+            Optional.of(consent).filter(_ -> terminal.interactive()))
         .establish();
   }
 
@@ -197,7 +197,7 @@ public final class Login implements Runnable {
       throw new Failure(
           "Cannot read %s: %s.".formatted(authorityFile, e.getMessage()),
           "Specify a PEM file with --certificate-authority.");
-    } catch (IOException | PemException e) {
+    } catch (IOException | PemException _) {
       throw new Failure(
           "No certificate can be read from " + authorityFile + ".",
           "Specify a PEM file with --certificate-authority.");
@@ -214,10 +214,10 @@ public final class Login implements Runnable {
       return Optional.of(environment.get("BROWSER"));
     }
     if (System.getProperty("os.name").startsWith("Mac")) {
-      return Optional.of("open").filter(any -> !isSet.test("SSH_CONNECTION"));
+      return Optional.of("open").filter(_ -> !isSet.test("SSH_CONNECTION"));
     }
     return Optional.of("xdg-open")
-        .filter(any -> isSet.test("DISPLAY") || isSet.test("WAYLAND_DISPLAY"));
+        .filter(_ -> isSet.test("DISPLAY") || isSet.test("WAYLAND_DISPLAY"));
   }
 
   private void open(String program, String address) {
@@ -226,7 +226,7 @@ public final class Login implements Runnable {
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
           .redirectError(ProcessBuilder.Redirect.DISCARD)
           .start();
-    } catch (IOException e) {
+    } catch (IOException _) {
       terminal.warn(program + " cannot be started. Open the address yourself.");
     }
   }

@@ -142,7 +142,7 @@ public final class MoveCommand implements Runnable {
         new Mover(
             terminal.out()::println,
             dryRun,
-            clusters.stream().map(name -> namespaces.get(0) + "/" + name).toList());
+            clusters.stream().map(name -> namespaces.getFirst() + "/" + name).toList());
     if (abort) {
       mover.abort(plane(api), target());
     } else if (toDirectory != null) {
@@ -199,7 +199,7 @@ public final class MoveCommand implements Runnable {
 
   private ApiClient connect(Path kubeconfig, String context) {
     return ApiClient.of(
-        Kubeconfig.read(resolve(kubeconfig), Optional.ofNullable(context)), warning -> {});
+        Kubeconfig.read(resolve(kubeconfig), Optional.ofNullable(context)), _ -> {});
   }
 
   private void restore(Mover mover) {

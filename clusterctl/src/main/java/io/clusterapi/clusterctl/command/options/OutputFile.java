@@ -20,7 +20,7 @@ public final class OutputFile {
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       }
       Files.writeString(target, manifest);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure(
           "The file " + file + " cannot be written.",
           "Specify a file in an existing directory with " + option + ".");

@@ -102,7 +102,7 @@ public record Terminal(
       String answer =
           new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)).readLine();
       return answer == null ? "" : answer.strip();
-    } catch (IOException noAnswer) {
+    } catch (IOException _) {
       return "";
     }
   }
@@ -134,7 +134,7 @@ public record Terminal(
       if (answer.length == 2 && answer[0].matches(POSITIVE) && answer[1].matches(POSITIVE)) {
         return new Size(Integer.parseInt(answer[0]), Integer.parseInt(answer[1]));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // without stty or a known terminal, the smallest usual size is safe
     }
     return SMALLEST;

@@ -160,7 +160,7 @@ final class PlanTopology implements Callable<Integer> {
         object.withObjectProperty("metadata").retain("name", "namespace", "labels", "annotations");
         Files.writeString(folder.resolve(one.getKey()), YamlText.of(List.of(object)));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure(
           "The directory " + output + " already exists or cannot be written.",
           "Set --output-directory to a directory that does not exist yet, and whose parent"

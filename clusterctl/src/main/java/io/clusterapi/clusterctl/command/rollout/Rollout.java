@@ -282,7 +282,7 @@ public final class Rollout implements Runnable {
   private static boolean isAfter(String time, Instant now) {
     try {
       return !time.isEmpty() && Instant.parse(time).isAfter(now);
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return false;
     }
   }

@@ -137,7 +137,7 @@ final class RolloutStatus implements Callable<Integer> {
       if (late || now - unsettled >= SETTLING.toNanos()) {
         // A broken watch is silent, so the exit code comes from a new read.
         FleetStatus read =
-            judge(new RolloutClient(api), Fleet.read(api, namespace, told -> {}), namespace);
+            judge(new RolloutClient(api), Fleet.read(api, namespace, _ -> {}), namespace);
         if (late || hasEnded(read)) {
           return read;
         }

@@ -76,6 +76,6 @@ final class TakeSnapshot implements Runnable {
                   store == null ? "several SnapshotStores" : "no SnapshotStore " + store),
           "Choose one with --store: " + String.join(", ", stores) + ".");
     }
-    return store == null ? stores.get(0) : store;
+    return store == null ? stores.getFirst() : store;
   }
 }

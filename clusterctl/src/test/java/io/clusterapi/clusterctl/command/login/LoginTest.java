@@ -96,7 +96,7 @@ class LoginTest {
         .contains(Pem.certificate(CA.certificatePem()));
     assertThat(output.toString()).contains("logged in as dev@example.com (oidc:1)");
     assertThat(Files.readString(config()) + output).doesNotContain("secret-");
-    Path token = tokens().get(0);
+    Path token = tokens().getFirst();
     assertThat(token).hasContent("secret-1");
     assertThat(Stream.of(token, token.getParent()).map(LoginTest::modeOf))
         .containsExactly("rw-------", "rwx------");
@@ -142,7 +142,7 @@ class LoginTest {
   @Test
   void aSecondLoginRemembersTheCaAndReplacesTheSessionButNoticesAnotherCa() throws IOException {
     run("login", url, PIN);
-    Path certificate = Files.writeString(tokens().get(0).resolveSibling("cached.json"), "{}");
+    Path certificate = Files.writeString(tokens().getFirst().resolveSibling("cached.json"), "{}");
 
     assertThat(run("login", url, "-n", "own")).isZero();
     assertThat(posted).last().isEqualTo("end {\"token\":\"secret-1\"}");
@@ -256,7 +256,7 @@ class LoginTest {
     browser
         .sendAsync(get(callback + "state=other&error=x"), HttpResponse.BodyHandlers.discarding())
         .thenCompose(
-            stray ->
+            _ ->
                 browser.sendAsync(
                     get(callback + "state=own&" + returned),
                     HttpResponse.BodyHandlers.discarding()))

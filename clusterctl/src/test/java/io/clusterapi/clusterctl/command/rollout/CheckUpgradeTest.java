@@ -71,7 +71,7 @@ class CheckUpgradeTest extends CommandTest {
 
   @Test
   void anUpgradeGoesOnWithoutAResult() {
-    server.controller = object -> {};
+    server.controller = _ -> {};
 
     assertThat(run("upgrade", "cluster", "demo", "--to=v1.34.2", "--dry-run", "--timeout=0"))
         .isZero();

@@ -170,7 +170,7 @@ class FleetCommandsTest extends CommandTest {
 
     assertThat(
             Mapper.json()
-                .readTree(out.toString().lines().reduce((first, second) -> second).orElseThrow())
+                .readTree(out.toString().lines().reduce((_, second) -> second).orElseThrow())
                 .path("state")
                 .asText())
         .isEqualTo("AwaitingApproval");
@@ -276,7 +276,7 @@ class FleetCommandsTest extends CommandTest {
     }
     ApiClient api = ApiClient.of(server.kubeconfig(folder));
     RolloutClient client = new RolloutClient(api);
-    Supplier<RolloutStates> read = () -> client.read(Fleet.read(api, "team", warning -> {}));
+    Supplier<RolloutStates> read = () -> client.read(Fleet.read(api, "team", _ -> {}));
     assertThat(read.get().clusters()).hasSize(1_005);
     assertThat(read.get().policies()).hasSize(1);
     assertThat(asked).hasSize(3);

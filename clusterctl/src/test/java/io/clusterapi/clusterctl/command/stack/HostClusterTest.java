@@ -146,7 +146,7 @@ public abstract class HostClusterTest extends CommandTest {
     AtomicInteger writes = new AtomicInteger();
     server.unavailable = request -> !request.startsWith("GET") && writes.incrementAndGet() >= write;
     run(line.split(" "));
-    server.unavailable = request -> false;
+    server.unavailable = _ -> false;
     return writes.get() >= write;
   }
 }

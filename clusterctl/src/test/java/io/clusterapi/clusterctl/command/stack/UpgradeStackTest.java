@@ -40,7 +40,7 @@ class UpgradeStackTest extends HostClusterTest {
     assertThat(server.all().keySet()).isEqualTo(objects);
     editInventory(text -> text.replace(Version.read(), "99.0.0"));
     showUnchanging("upgrade apply");
-    editInventory(text -> "{");
+    editInventory(_ -> "{");
     showUnchanging("upgrade plan");
     assertGolden("upgrade-stack.txt");
   }
@@ -158,7 +158,7 @@ class UpgradeStackTest extends HostClusterTest {
                 !request.startsWith("GET")
                     && stepsLeft.addAndGet(request.matches(STEP) ? -1 : 0) < 0;
         run(upgrade.split(" "));
-        server.unavailable = request -> false;
+        server.unavailable = _ -> false;
 
         ok(upgrade);
 

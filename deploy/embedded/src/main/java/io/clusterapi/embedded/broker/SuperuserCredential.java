@@ -24,7 +24,7 @@ public final class SuperuserCredential implements AuthenticateCallbackHandler {
   @Override
   public void configure(
       Map<String, ?> settings, String mechanism, List<AppConfigurationEntry> jaas) {
-    Map<String, ?> login = jaas.get(0).getOptions();
+    Map<String, ?> login = jaas.getFirst().getOptions();
     ScramMechanism scram = ScramMechanism.forMechanismName(mechanism);
     name = (String) login.get("username");
     try {

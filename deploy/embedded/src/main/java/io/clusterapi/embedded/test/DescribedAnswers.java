@@ -28,7 +28,7 @@ public final class DescribedAnswers {
   private static final Pattern WATCH = Pattern.compile("(?i)[?&]watch(?!=0|=false)");
   private static final Dialect DIALECT =
       Dialect.builder(Dialects.getOpenApi30())
-          .unknownKeywordFactory((name, context) -> new NonValidationKeyword(name))
+          .unknownKeywordFactory((name, _) -> new NonValidationKeyword(name))
           .formats(formats -> formats.remove("duration")) // Kubernetes means Go's durations.
           .build();
   private static final SchemaRegistryConfig OPTIONS =

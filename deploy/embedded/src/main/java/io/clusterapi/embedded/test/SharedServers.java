@@ -126,7 +126,7 @@ public final class SharedServers {
       for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(path);
       }
-    } catch (IOException leftToTheSystem) {
+    } catch (IOException _) {
       return;
     }
   }

@@ -68,7 +68,7 @@ public final class TunnelProxy implements AutoCloseable {
         clients.add(client);
         threads.execute(() -> serve(client));
       }
-    } catch (IOException closed) {
+    } catch (IOException _) {
       // The test has ended.
     }
   }
@@ -83,7 +83,7 @@ public final class TunnelProxy implements AutoCloseable {
         threads.execute(() -> copy(target, client));
         copy(client, target);
       }
-    } catch (IOException closed) {
+    } catch (IOException _) {
       // The client sees a closed connection.
     }
   }
@@ -130,7 +130,7 @@ public final class TunnelProxy implements AutoCloseable {
     try (to) {
       to.setTcpNoDelay(true);
       from.getInputStream().transferTo(to.getOutputStream());
-    } catch (IOException closed) {
+    } catch (IOException _) {
       // Either side may end a tunnel.
     }
   }

@@ -84,7 +84,7 @@ public record AccessSettings(
   /** The gateway's default port, if clients call it directly. */
   public Optional<Integer> gatewayPort() {
     return externalUrl
-        .filter(url -> !isBehindProxy())
+        .filter(_ -> !isBehindProxy())
         .map(url -> url.getPort() < 0 ? 443 : url.getPort());
   }
 
@@ -143,7 +143,7 @@ public record AccessSettings(
                   url.getHost() != null
                       && !url.getHost().matches("0\\.0\\.0\\.0|\\[::]|\\d+|.*\\."))
           .filter(url -> url.getPort() != 0 && url.getPort() <= 65_535);
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return Optional.empty();
     }
   }

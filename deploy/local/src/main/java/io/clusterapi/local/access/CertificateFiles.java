@@ -61,7 +61,7 @@ public record CertificateFiles(Path certificate, Path key) {
                   AccessSettings.URL,
                   host));
     }
-    X509Certificate leaf = chain().get(0);
+    X509Certificate leaf = chain().getFirst();
     Instant from = leaf.getNotBefore().toInstant();
     Instant until = leaf.getNotAfter().toInstant();
     if (now.isBefore(from) || now.isAfter(until)) {
@@ -95,7 +95,7 @@ public record CertificateFiles(Path certificate, Path key) {
     try {
       Tls.trustManager(cas).checkServerTrusted(chain().toArray(X509Certificate[]::new), "UNKNOWN");
       return true;
-    } catch (CertificateException untrusted) {
+    } catch (CertificateException _) {
       return false;
     }
   }
@@ -103,7 +103,7 @@ public record CertificateFiles(Path certificate, Path key) {
   /** The self-signed end of the chain, if the file includes it. */
   public Optional<X509Certificate> root() {
     List<X509Certificate> chain = chain();
-    return Optional.of(chain.get(chain.size() - 1))
+    return Optional.of(chain.getLast())
         .filter(last -> last.getSubjectX500Principal().equals(last.getIssuerX500Principal()));
   }
 
@@ -124,11 +124,11 @@ public record CertificateFiles(Path certificate, Path key) {
 
   private Stream<String> names(int type) {
     try {
-      return Stream.ofNullable(chain().get(0).getSubjectAlternativeNames())
+      return Stream.ofNullable(chain().getFirst().getSubjectAlternativeNames())
           .flatMap(Collection::stream)
           .filter(name -> name.get(0).equals(type))
           .map(name -> (String) name.get(1));
-    } catch (CertificateException e) {
+    } catch (CertificateException _) {
       throw invalid("has unreadable subject alternative names. Get another certificate");
     }
   }
@@ -136,7 +136,7 @@ public record CertificateFiles(Path certificate, Path key) {
   private static boolean isForServers(X509Certificate leaf) {
     try {
       return leaf.getExtendedKeyUsage() == null || leaf.getExtendedKeyUsage().contains(SERVER_AUTH);
-    } catch (CertificateException unreadable) {
+    } catch (CertificateException _) {
       return false;
     }
   }

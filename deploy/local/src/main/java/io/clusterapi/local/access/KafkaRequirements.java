@@ -47,7 +47,7 @@ public record KafkaRequirements(List<NewTopic> topics, List<Acl> acls) {
     Set<String> unused =
         TopicCreation.optionalTopics(providers.stream().map(Topics::provisioning).toList());
     List<NewTopic> topics =
-        new ArrayList<>(TopicCreation.describeAll(prefix, name -> partitions, replicas));
+        new ArrayList<>(TopicCreation.describeAll(prefix, _ -> partitions, replicas));
     topics.removeIf(topic -> unused.contains(prefix.remove(topic.name())));
     RecordLimits.forManifests(number(settings, "capi.http.max-body", 0, Integer.MAX_VALUE))
         .forEach((name, bytes) -> raiseLimit(topics, prefix.add(name), bytes));

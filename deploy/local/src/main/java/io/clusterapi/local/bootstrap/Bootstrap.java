@@ -115,7 +115,7 @@ public final class Bootstrap {
   public void run() {
     installer.check();
     containers.ifPresent(ContainerNodes::requireEngine);
-    try (StackRecords.Lock lock = folder.lock()) {
+    try (StackRecords.Lock _ = folder.lock()) {
       load();
       messages.announce(access);
       startCloud();
@@ -137,7 +137,7 @@ public final class Bootstrap {
       terminal.line("No bootstrap of cluster %s was started here.".formatted(manifest.id()));
       return;
     }
-    try (StackRecords.Lock lock = folder.lock()) {
+    try (StackRecords.Lock _ = folder.lock()) {
       load();
       if (progress.step().isAfter(Step.MOVE)) {
         throw new Failure(
@@ -245,7 +245,7 @@ public final class Bootstrap {
     Bundle bundle =
         containers.map(nodes -> nodes.equip(manifest.bundle())).orElse(manifest.bundle());
     try {
-      Tries.repeat(() -> bundle.tryOut(temporary, line -> {}), out);
+      Tries.repeat(() -> bundle.tryOut(temporary, _ -> {}), out);
     } catch (Failure refused) {
       if (clustersLeft().isEmpty()) {
         discard();
@@ -255,7 +255,7 @@ public final class Bootstrap {
     if (containers.isPresent()) {
       folder.writeImages(draft -> buildImages(draft, out));
     }
-    Tries.repeat(() -> bundle.apply(temporary, line -> {}), out);
+    Tries.repeat(() -> bundle.apply(temporary, _ -> {}), out);
     ClusterObjects ready =
         follow(temporary)
             .until(

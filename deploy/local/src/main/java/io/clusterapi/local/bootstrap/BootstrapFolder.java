@@ -72,7 +72,7 @@ public record BootstrapFolder(Path root) {
   StackRecords.Lock lock() {
     try {
       return new StackRecords(new StateFolder(root)).lock();
-    } catch (StartException held) {
+    } catch (StartException _) {
       throw new Failure(
           "Another bootstrap of this cluster is running.",
           "Wait for the other bootstrap command to finish, or stop it.");
@@ -84,7 +84,7 @@ public record BootstrapFolder(Path root) {
       return Files.exists(progress())
           ? Optional.of(JSON.readValue(progress().toFile(), Progress.class))
           : Optional.empty();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new Failure(
           "Cannot read " + progress() + ".",
           "Restore the bootstrap's progress file, because it records which management plane owns the cluster.");

@@ -56,7 +56,7 @@ final class ContainerNodes {
           }
         });
     settings.putAll(fileSettings);
-    String host = settings.computeIfAbsent(HOST, key -> EngineHost.find(environment));
+    String host = settings.computeIfAbsent(HOST, _ -> EngineHost.find(environment));
     if (!host.startsWith(UNIX)) {
       throw new Failure(
           "The container engine is at %s, but the cluster needs the engine's local Unix socket."

@@ -26,7 +26,7 @@ final class KubeconfigExpiry {
               .asText();
       String pem = new String(Base64.getMimeDecoder().decode(data), StandardCharsets.US_ASCII);
       expiry = LocalDate.ofInstant(Pem.certificate(pem).getNotAfter().toInstant(), ZoneOffset.UTC);
-    } catch (IOException | PkiException | IllegalArgumentException unreadable) {
+    } catch (IOException | PkiException | IllegalArgumentException _) {
       return List.of();
     }
     return List.of(

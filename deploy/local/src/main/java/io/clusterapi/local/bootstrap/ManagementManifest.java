@@ -30,7 +30,7 @@ public record ManagementManifest(
           "Define only the management cluster in the manifest, and apply any other clusters after"
               + " the bootstrap.");
     }
-    ObjectNode cluster = clusters.get(0);
+    ObjectNode cluster = clusters.getFirst();
     String name = checked(cluster, "name", "");
     if (cluster.at("/spec/paused").asBoolean()) {
       throw new Failure("Cluster %s is paused.".formatted(name), "Remove its spec.paused.");

@@ -66,7 +66,7 @@ record TemporaryPlane(StateFolder state) {
   }
 
   void stop() {
-    File[] marks = state.run().toFile().listFiles((folder, name) -> name.startsWith("started-"));
+    File[] marks = state.run().toFile().listFiles((_, name) -> name.startsWith("started-"));
     Stream.ofNullable(marks).flatMap(Stream::of).forEach(File::delete);
     new StackRecords(state).stopAll(StackListener.NONE);
   }

@@ -169,7 +169,7 @@ public record Bundle(List<ObjectNode> objects) {
     String namespace = namespace(api, object);
     String name = object.at("/metadata/name").asText();
     CountDownLatch gone = new CountDownLatch(1);
-    try (Watch watch =
+    try (Watch _ =
         api.watch(
             apiVersion,
             kind,
@@ -190,14 +190,14 @@ public record Bundle(List<ObjectNode> objects) {
         throw new Failure(
             "%s still exists after %d s.".formatted(name(object), within.toSeconds()),
             api.get(apiVersion, kind, namespace, name)
-                .filter(found -> kind.equals("Cluster"))
+                .filter(_ -> kind.equals("Cluster"))
                 .map(cluster -> Waits.find(cluster, new ApiWaitSource(api), Instant.now()))
                 .map(wait -> String.join("\n", WaitText.of(wait)))
                 .orElse(
                     "See what the deletion is waiting for: kubectl describe %s -n %s %s"
                         .formatted(kind.toLowerCase(Locale.ROOT), namespace, name)));
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("Waiting for the deletion was interrupted.", "");
     }

@@ -76,9 +76,9 @@ public final class ContainerEngine {
       return call.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw noEngine(host, e.getCause().getMessage());
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw noEngine(host, "no response within " + PATIENCE_SECONDS + " s");
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("Interrupted.", "");
     } finally {

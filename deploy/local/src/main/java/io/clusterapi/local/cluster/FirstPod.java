@@ -35,10 +35,10 @@ public final class FirstPod {
    */
   public Optional<String> startAndCall(boolean hasWorkers, Duration patience)
       throws InterruptedException {
-    Bundle.read(manifest(), name -> Optional.of(hasWorkers ? "[]" : ON_CONTROL_PLANE))
-        .apply(cluster, line -> {});
+    Bundle.read(manifest(), _ -> Optional.of(hasWorkers ? "[]" : ON_CONTROL_PLANE))
+        .apply(cluster, _ -> {});
     CompletableFuture<String> answer = new CompletableFuture<>();
-    try (Watch calls =
+    try (Watch _ =
         cluster.watch(
             "v1",
             "Pod",
@@ -47,7 +47,7 @@ public final class FirstPod {
             () -> {},
             event -> answerIn(event.object()).ifPresent(answer::complete))) {
       return Optional.of(answer.get(patience.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (TimeoutException | ExecutionException e) {
+    } catch (TimeoutException | ExecutionException _) {
       return Optional.empty();
     }
   }

@@ -62,7 +62,7 @@ public final class ReachableKubeconfig {
   private static boolean resolves(String host) {
     try {
       return InetAddress.getByName(host) != null;
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return false;
     }
   }
@@ -82,7 +82,7 @@ public final class ReachableKubeconfig {
       } finally {
         context.close();
       }
-    } catch (NamingException e) {
+    } catch (NamingException _) {
       // The unchanged kubeconfig works wherever the cloud's DNS is used.
       return Optional.empty();
     }

@@ -182,7 +182,7 @@ final class BringUp {
   private static void forget(Thread hook) {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException endingAlready) {
+    } catch (IllegalStateException _) {
       // The hook is already running and does the rest.
       return;
     }

@@ -71,18 +71,18 @@ final class BuildCommand implements Callable<Integer> {
     Map<String, String> address =
         Map.of("CONTROL_PLANE_ENDPOINT_IP", "127.78.%d.%d".formatted(port / 256, port % 256));
     List<Bundle> bundles = recipes.stream().map(recipe -> recipe.bundle(List.of(address))).toList();
-    bundles.forEach(bundle -> bundle.apply(api, line -> {}));
+    bundles.forEach(bundle -> bundle.apply(api, _ -> {}));
     try {
       for (Recipe recipe : recipes) {
-        if (!ClusterWait.untilReady(api, recipe, CREATION, objects -> {})) {
+        if (!ClusterWait.untilReady(api, recipe, CREATION, _ -> {})) {
           throw new Failure(
               "the cluster %s was not ready in time".formatted(recipe.name()),
               ClusterWait.explain(api, recipe));
         }
       }
       new Bundle(bundles.stream().flatMap(bundle -> bundle.objects().stream()).toList())
-          .delete(api, DELETION, line -> {});
-    } catch (InterruptedException e) {
+          .delete(api, DELETION, _ -> {});
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("it was interrupted", "");
     }

@@ -18,7 +18,7 @@ final class DownCommand implements Callable<Integer> {
   public Integer call() {
     capi.rejectOnInstallation("stop");
     StackRecords records = new StackRecords(capi.state());
-    try (StackRecords.Lock lock = records.lock()) {
+    try (StackRecords.Lock _ = records.lock()) {
       boolean anything = records.stopAll(new StopProgress(capi.terminal()));
       for (BootstrapFolder bootstrap : BootstrapFolder.all(capi.state())) {
         anything |= new StackRecords(bootstrap.plane()).stopAll(new StopProgress(capi.terminal()));

@@ -143,7 +143,7 @@ final class InstallCommand implements Callable<Integer> {
           "--restore and --from cannot be used together, because each supplies the installation's data.",
           "Remove one.");
     }
-    try (StackRecords.Lock lock = dryRun ? () -> {} : installation.lock()) {
+    try (StackRecords.Lock _ = dryRun ? () -> {} : installation.lock()) {
       return backup == null ? install(installation) : restore(installation);
     }
   }
@@ -190,7 +190,7 @@ final class InstallCommand implements Callable<Integer> {
       return exitCode;
     }
     restore.finish();
-    new StartMonitor(installation, line -> {}).awaitReady(plan.options());
+    new StartMonitor(installation, _ -> {}).awaitReady(plan.options());
     awaitHealthy(plan, terminal);
     printNextSteps(plan, terminal);
     plan.options()

@@ -37,7 +37,7 @@ final class NextSteps {
       String link = PageCommand.createLink(ApiClient.of(options.state().adminKubeconfig()));
       terminal.line("In a browser    " + link);
       terminal.line("                The link works once. For a new link: ./capi page");
-    } catch (Failure refused) {
+    } catch (Failure _) {
       // The stack works without the page, which may be turned off.
       terminal.line("In a browser    No sign-in link is available. To see why: ./capi page");
     }

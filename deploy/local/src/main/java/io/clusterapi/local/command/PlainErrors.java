@@ -60,7 +60,7 @@ final class PlainErrors implements IExecutionExceptionHandler {
         failure.printStackTrace(trace);
       }
       return "%s%nThis is an unexpected error; the details are in %s.".formatted(what, file);
-    } catch (IOException noFile) {
+    } catch (IOException _) {
       return what;
     }
   }

@@ -188,7 +188,7 @@ final class QuickstartCommand implements Callable<Integer> {
             .on(stack)
             .withEndsWithThisJvm(false);
     BringUp bringUp =
-        new BringUp(asked, capi.terminal(), (component, exitCode) -> sayEnded(component.id()));
+        new BringUp(asked, capi.terminal(), (component, _) -> sayEnded(component.id()));
     bringUp.run();
     return bringUp.options();
   }
@@ -232,7 +232,7 @@ final class QuickstartCommand implements Callable<Integer> {
       return stored
           .filter(cluster -> !cluster.at("/metadata/labels").has(CompleteFlavor.LABEL))
           .map(
-              cluster ->
+              _ ->
                   "No add-ons are installed, because the cluster already exists and was created without them.");
     }
     List<String> missing = simulated() ? List.of() : recipe().findMissingAddonValues(chosen());

@@ -65,7 +65,7 @@ final class ServerCommand {
     Installation installation = installation();
     Release release = InstallCommand.release(capi);
     String key = SecretInput.read(keyFile, "--key-file", "key of the join file");
-    try (StackRecords.Lock lock = installation.lock()) {
+    try (StackRecords.Lock _ = installation.lock()) {
       InstallPlan plan =
           new ServerJoin(installation, InstallCommand.steps(), capi.terminal()::line)
               .prepare(release, file, key, address);

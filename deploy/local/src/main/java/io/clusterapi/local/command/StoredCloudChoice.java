@@ -163,7 +163,7 @@ final class StoredCloudChoice {
   private Optional<CloudChoice> ofProcesses() {
     Set<Component> recorded = new StackRecords(state).recorded();
     return Optional.of(recorded.contains(Component.SIMULATOR) ? CloudChoice.sim : CloudChoice.real)
-        .filter(any -> recorded.contains(Component.GATEWAY));
+        .filter(_ -> recorded.contains(Component.GATEWAY));
   }
 
   private Optional<CloudChoice> read() throws IOException {

@@ -48,7 +48,7 @@ final class UninstallCommand implements Callable<Integer> {
       return 0;
     }
     String data = uninstaller.data().stream().map(Path::toString).collect(Collectors.joining(", "));
-    try (StackRecords.Lock lock = installation.lock()) {
+    try (StackRecords.Lock _ = installation.lock()) {
       if (purge && !force) {
         requireNoRealClusters(installation);
       }

@@ -129,7 +129,7 @@ final class UpCommand implements Callable<Integer> {
   private static void forget(Options options) {
     try {
       Files.deleteIfExists(options.state().launcherRecord());
-    } catch (IOException left) {
+    } catch (IOException _) {
       // The record of a dead process is detected by the next command.
       return;
     }

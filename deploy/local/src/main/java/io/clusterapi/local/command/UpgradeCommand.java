@@ -124,7 +124,7 @@ final class UpgradeCommand {
       description = "Checks that this release accepts the installation's settings.",
       mixinStandardHelpOptions = true)
   void preflight() {
-    new InstallPlanner(installation(), InstallCommand.steps(), warning -> {})
+    new InstallPlanner(installation(), InstallCommand.steps(), _ -> {})
         .plan(release(), Map.of(), Optional.empty());
   }
 
@@ -172,7 +172,7 @@ final class UpgradeCommand {
   }
 
   private BringUp bringUp(Options options) {
-    return new BringUp(options, capi.terminal(), (component, exitCode) -> {});
+    return new BringUp(options, capi.terminal(), (_, _) -> {});
   }
 
   private LocalUpgrade upgrade(Options options) {

@@ -22,7 +22,7 @@ final class UsageErrors implements IParameterExceptionHandler {
 
   private static String what(ParameterException failure, CommandLine command) {
     if (failure instanceof UnmatchedArgumentException unmatched) {
-      String first = unmatched.getUnmatched().get(0);
+      String first = unmatched.getUnmatched().getFirst();
       String kind =
           first.startsWith("-")
               ? "option"

@@ -81,7 +81,7 @@ public record DeadLetter(
     String text = text(letter, name);
     try {
       return text == null ? otherwise : Long.parseLong(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return otherwise;
     }
   }

@@ -93,7 +93,7 @@ public record DebianPackage(String version, Platform platform) {
   private static void produce(PackageListing.Group group, DataConsumer consumer)
       throws IOException {
     PackageListing.Content content = group.content();
-    String first = HOME + group.names().get(0);
+    String first = HOME + group.names().getFirst();
     for (String name : group.names()) {
       // jdeb rejects links to long names, so a few libraries are stored more than once.
       boolean stored = first.equals(HOME + name) || first.length() > TarConstants.NAMELEN;

@@ -95,7 +95,7 @@ record PlatformAdapter(Path project, Platform platform, boolean withHelm) {
           manifest
               .getMainAttributes()
               .computeIfPresent(
-                  Attributes.Name.CLASS_PATH, (key, paths) -> adaptClassPath(paths.toString()));
+                  Attributes.Name.CLASS_PATH, (_, paths) -> adaptClassPath(paths.toString()));
           manifest.write(out);
         } else {
           in.transferTo(out);

@@ -46,7 +46,7 @@ final class TarArchive {
 
   private static void put(TarArchiveOutputStream tar, String prefix, PackageListing.Group group)
       throws IOException {
-    String first = group.names().get(0);
+    String first = group.names().getFirst();
     for (String name : group.names()) {
       boolean stored = name.equals(first);
       TarArchiveEntry entry =

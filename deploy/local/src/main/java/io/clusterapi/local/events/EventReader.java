@@ -97,7 +97,7 @@ public final class EventReader {
                     listener.accept(
                         new Happening(Instant.ofEpochMilli(record.timestamp()), key, what)));
       }
-    } catch (IllegalArgumentException | UnreadableEvent e) {
+    } catch (IllegalArgumentException | UnreadableEvent _) {
       // Services put such a record among the dead letters, where ./capi dlq shows it with the
       // reason.
     }

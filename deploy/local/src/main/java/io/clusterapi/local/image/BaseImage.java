@@ -67,14 +67,14 @@ record BaseImage(Path file, String architecture, String java) {
       ImageReference reference = ImageReference.parse(name);
       RegistryImage image = RegistryImage.named(reference);
       CredentialRetrieverFactory credentials =
-          CredentialRetrieverFactory.forImage(reference, event -> {});
+          CredentialRetrieverFactory.forImage(reference, _ -> {});
       image.addCredentialRetriever(credentials.dockerConfig());
       image.addCredentialRetriever(credentials.wellKnownCredentialHelpers());
       registry.run(
           Jib.from(image).addPlatform(architecture, "linux"),
           Containerizer.to(TarImage.at(file).named("base")));
       return read(file);
-    } catch (InvalidImageReferenceException e) {
+    } catch (InvalidImageReferenceException _) {
       throw new Failure(
           "\"%s\" is neither a file nor the name of an image.".formatted(name), ADVICE);
     }

@@ -25,7 +25,7 @@ record ClassData(Path java, Path programs) {
       return run(said, List.of(java.resolve("bin/java").toString(), "-version")) == 0
           ? Optional.empty()
           : foreign;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return foreign;
     } finally {
       Files.delete(said);

@@ -101,7 +101,7 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
       }
       for (String server : STAND_INS) {
         if (request.names().contains(server)) {
-          said.accept(new StandIns(project, folder, found.get(0), jib).write(server));
+          said.accept(new StandIns(project, folder, found.getFirst(), jib).write(server));
         }
       }
       if (request.registry() != null) {
@@ -109,7 +109,7 @@ public record ImageBuild(Path project, Path folder, String version, Consumer<Str
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot write into " + folder, e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("The image build was interrupted.", "");
     }

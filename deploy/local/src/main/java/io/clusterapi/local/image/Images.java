@@ -65,7 +65,7 @@ record Images(Path programs, String version, BaseImage base, Registry registry) 
       ImageReference reference = ImageReference.parse(reference(address + "/", name, tag));
       RegistryImage image = RegistryImage.named(reference);
       CredentialRetrieverFactory credentials =
-          CredentialRetrieverFactory.forImage(reference, event -> {});
+          CredentialRetrieverFactory.forImage(reference, _ -> {});
       image.addCredentialRetriever(credentials.dockerConfig());
       image.addCredentialRetriever(credentials.wellKnownCredentialHelpers());
       return Containerizer.to(image);

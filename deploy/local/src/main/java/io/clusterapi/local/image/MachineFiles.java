@@ -61,7 +61,7 @@ final class MachineFiles {
       addFile(program, "/bin/" + name);
       programs.add(program);
     }
-    return addLibraries(programs, library -> true);
+    return addLibraries(programs, _ -> true);
   }
 
   /** Adds the chosen libraries that the programs need. */

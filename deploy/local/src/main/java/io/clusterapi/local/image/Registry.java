@@ -22,7 +22,7 @@ record Registry(Path cache) {
               .setToolName("capi")
               .setBaseImageLayersCache(cache)
               .setApplicationLayersCache(cache));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("The image build was interrupted.", "");
     } catch (RegistryException

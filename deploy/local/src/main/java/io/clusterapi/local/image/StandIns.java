@@ -94,7 +94,7 @@ record StandIns(Path project, Path folder, BaseImage base, Registry jib) {
         new MachineFiles()
             .addCommands("sh", "cat", "chmod", "cp", "find", "mkdir", "rm")
             .addFile(users, "/etc/passwd")
-            .addFolder(postgres, "/opt/postgres", file -> true)
+            .addFolder(postgres, "/opt/postgres", _ -> true)
             .addLibraries(
                 List.of(postgres.resolve("bin/initdb"), postgres.resolve("bin/postgres")),
                 library -> !library.startsWith(postgres))

@@ -30,9 +30,9 @@ final class LinuxHost implements Host {
       return new Result(process.waitFor(), output);
     } catch (IOException e) {
       return new Result(127, PlainWords.of(e));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new Failure(command.get(0) + " was interrupted.", "");
+      throw new Failure(command.getFirst() + " was interrupted.", "");
     }
   }
 

@@ -97,7 +97,7 @@ public record StartMonitor(Installation installation, Consumer<String> out) {
   private static void pause() {
     try {
       Thread.sleep(1000);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("The wait was interrupted.", "Check the components: sudo capi status");
     }

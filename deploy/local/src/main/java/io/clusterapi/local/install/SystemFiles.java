@@ -91,7 +91,7 @@ public record SystemFiles(Host host) {
     Path absolute = path.toAbsolutePath();
     try {
       return absolute.toRealPath();
-    } catch (IOException missing) {
+    } catch (IOException _) {
       return resolve(absolute.getParent()).resolve(absolute.getFileName()).normalize();
     }
   }

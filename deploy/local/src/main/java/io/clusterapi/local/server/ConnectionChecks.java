@@ -43,8 +43,8 @@ public record ConnectionChecks(Options options, Consumer<String> outage) {
     try (ExternalDatabase database = new ExternalDatabase(options)) {
       return database.query(Replication.FIND_ASYNCHRONOUS).stream()
           .findAny()
-          .map(row -> Replication.WARNING);
-    } catch (Failure | WrongSetting reportedByTheOtherChecks) {
+          .map(_ -> Replication.WARNING);
+    } catch (Failure | WrongSetting _) {
       return Optional.empty();
     }
   }
@@ -82,7 +82,7 @@ public record ConnectionChecks(Options options, Consumer<String> outage) {
           "Kafka at %s does not answer (%s). Check capi.kafka.bootstrap-servers, capi.kafka.security-protocol and the brokers' advertised.listeners."
               .formatted(client.get("bootstrap.servers"), e.getMessage()));
       return false;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new Failure("The check of Kafka was interrupted.", "");
     }

@@ -42,7 +42,7 @@ record JoinFile(
       SealedFile.write(
           new ByteArrayInputStream(JSON.writeValueAsBytes(this)), NAME, SealKeys.parse(key), out);
       return key;
-    } catch (FileAlreadyExistsException e) {
+    } catch (FileAlreadyExistsException _) {
       throw new Failure(
           file + " already exists.", "Delete the existing file, or specify another file name.");
     } catch (IOException e) {
@@ -57,7 +57,7 @@ record JoinFile(
       content =
           JSON.readValue(
               SealedFile.open(in, SealKeys.parse(key), NAME).readAllBytes(), JoinFile.class);
-    } catch (SealException e) {
+    } catch (SealException _) {
       throw new Failure(
           "The key does not decrypt %s, or the file is damaged.".formatted(file),
           "Use the file and the key from the same run of capi server invite.");

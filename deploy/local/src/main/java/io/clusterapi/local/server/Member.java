@@ -59,7 +59,7 @@ public record Member(
     shared.put(
         ExternalServers.BROKERS,
         options.serviceSettings().getOrDefault(ExternalServers.BROKERS, ""));
-    shared.replaceAll((name, text) -> digest(identity, text));
+    shared.replaceAll((_, text) -> digest(identity, text));
     return new Member(
         new ServiceNetwork(options).address().orElse(""),
         release,

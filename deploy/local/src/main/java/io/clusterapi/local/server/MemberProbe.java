@@ -63,7 +63,7 @@ public final class MemberProbe {
                   .openConnection(Proxy.NO_PROXY);
       connection.setSSLSocketFactory(tls);
       // The CA signs only for this installation's services, and their certificates name no server.
-      connection.setHostnameVerifier((host, session) -> true);
+      connection.setHostnameVerifier((_, _) -> true);
       connection.setConnectTimeout(TIMEOUT_MILLIS);
       connection.setReadTimeout(TIMEOUT_MILLIS);
       try {

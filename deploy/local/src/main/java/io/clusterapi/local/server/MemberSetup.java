@@ -65,7 +65,7 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
           !address.startsWith("[")
               && !resolved.isLoopbackAddress()
               && NetworkInterface.getByInetAddress(resolved) != null;
-    } catch (IOException unknown) {
+    } catch (IOException _) {
       own = false;
     }
     if (!own) {
@@ -133,7 +133,7 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
       return;
     }
     String names = Text.some(others.stream().map(Member::address).toList());
-    if (self.address().isEmpty() || self.differences(others.get(0)).contains(SharedKeys.IDENTITY)) {
+    if (self.address().isEmpty() || self.differences(others.getFirst()).contains(SharedKeys.IDENTITY)) {
       preflight.problem(
           ("The servers %s already use this database, but this server does not have %s."
                   + " Add this server with capi server join, or remove those servers with capi server remove.")
@@ -174,7 +174,7 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
         processes
             * (Long.parseLong(plan.setting("capi.postgres.pool-size").orElse("6"))
                 + CONNECTIONS_BESIDE_POOL);
-    long limit = Long.parseLong(database.query("show max_connections").get(0));
+    long limit = Long.parseLong(database.query("show max_connections").getFirst());
     if (needed > limit) {
       preflight.warning(
           "PostgreSQL has max_connections=%d, but the services may need %d connections. Raise max_connections."
@@ -211,7 +211,7 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
   @Override
   public void started(InstallPlan plan) {
     if (plan.setting(ADDRESS).isPresent()) {
-      new Membership(plan.installation(), line -> {}).report();
+      new Membership(plan.installation(), _ -> {}).report();
     }
     plan.installation().files().delete(SharedKeys.staging(plan.layout()));
   }

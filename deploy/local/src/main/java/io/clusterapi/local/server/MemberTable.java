@@ -20,7 +20,7 @@ public record MemberTable(ExternalDatabase database) {
           database.query("select report from capi_installation.server order by address")) {
         try {
           members.add(JSON.readValue(report, Member.class));
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
           throw new Failure(
               "The table capi_installation.server has a damaged row.",
               "Delete all rows of capi_installation.server, and then recreate them by running on each"

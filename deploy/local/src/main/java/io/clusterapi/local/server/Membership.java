@@ -44,7 +44,7 @@ public record Membership(Installation installation, Consumer<String> out) {
     }
     try (ExternalDatabase database = connect()) {
       return address.filter(new MemberTable(database)::isRemoved).map(Membership::removal);
-    } catch (Failure unknown) {
+    } catch (Failure _) {
       return Optional.empty();
     }
   }

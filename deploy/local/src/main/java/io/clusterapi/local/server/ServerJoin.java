@@ -38,7 +38,7 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
             path -> {
               try {
                 texts.put(root.relativize(path).toString(), Files.readString(path));
-              } catch (IOException e) {
+              } catch (IOException _) {
                 out.accept(
                     "warning: %s is not readable as UTF-8 text. Copy it to the new server yourself."
                         .formatted(path));

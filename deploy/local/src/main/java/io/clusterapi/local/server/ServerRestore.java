@@ -76,7 +76,7 @@ public record ServerRestore(
         files.stage(configuration.keys());
       }
       List<InstallStep> checks = new ArrayList<>(steps);
-      checks.add(0, new EmptyDatabase(record));
+      checks.addFirst(new EmptyDatabase(record));
       InstallPlan plan =
           new InstallPlanner(installation, checks, out).plan(release, overrides, Optional.empty());
       if (mode == Mode.DRY_RUN) {

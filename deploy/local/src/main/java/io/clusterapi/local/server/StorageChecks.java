@@ -72,7 +72,7 @@ public final class StorageChecks implements InstallStep {
   private static Options beforeTakeover(Options options, StateFolder source) {
     Map<String, String> settings = new TreeMap<>(options.serviceSettings());
     settings.replaceAll(
-        (key, value) -> value.replace(options.state().root() + "/", source.root() + "/"));
+        (_, value) -> value.replace(options.state().root() + "/", source.root() + "/"));
     return options.withState(source).withServiceSettings(settings);
   }
 
@@ -97,7 +97,7 @@ public final class StorageChecks implements InstallStep {
       if (database.holds("current_setting('server_version_num')::int < 130000")) {
         preflight.problem(
             "capi.postgres.url points to PostgreSQL %s. Use version 13 or newer."
-                .formatted(database.query("show server_version").get(0)));
+                .formatted(database.query("show server_version").getFirst()));
       }
       if (database.holds(
           "to_regnamespace('controlplane_svc') is null and not has_database_privilege(current_database(), 'create')")) {
@@ -106,7 +106,7 @@ public final class StorageChecks implements InstallStep {
                 + database
                     .query(
                         "select format('GRANT CREATE ON DATABASE %I TO %I', current_database(), current_user)")
-                    .get(0));
+                    .getFirst());
       }
       boolean empty = database.holds("to_regclass('controlplane_svc.resource') is null");
       if (empty && Files.exists(state.data(Component.POSTGRES))) {

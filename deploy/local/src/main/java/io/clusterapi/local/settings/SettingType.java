@@ -29,7 +29,7 @@ public record SettingType(Kind kind, List<String> arguments) {
   static SettingType parse(String line) {
     List<String> words = List.of(line.split(" "));
     return new SettingType(
-        Kind.valueOf(words.get(0).toUpperCase(Locale.ROOT)), words.subList(1, words.size()));
+        Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)), words.subList(1, words.size()));
   }
 
   boolean accepts(String value) {

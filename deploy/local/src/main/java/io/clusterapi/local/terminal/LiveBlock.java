@@ -68,7 +68,7 @@ public final class LiveBlock {
     }
     List<String> kept = new ArrayList<>(lines.subList(0, rows - 2));
     kept.add("  (%d more lines)".formatted(lines.size() - rows + 1));
-    kept.add(lines.get(lines.size() - 1));
+    kept.add(lines.getLast());
     return kept;
   }
 

@@ -41,7 +41,7 @@ public record InstallationRollback(
     try (UpgradeTurn turn = new UpgradeTurn(installation.options())) {
       turn.take();
       Release previous;
-      try (StackRecords.Lock lock = installation.lock()) {
+      try (StackRecords.Lock _ = installation.lock()) {
         previous = switchBack(turn);
       }
       out.accept("Starting release %s.".formatted(previous.name()));
@@ -113,7 +113,7 @@ public record InstallationRollback(
     Optional<Backup.Contents> copy =
         new Backup(options.state())
             .contents()
-            .filter(any -> record.hasCopy() && new ExternalServers(options).isAllEmbedded());
+            .filter(_ -> record.hasCopy() && new ExternalServers(options).isAllEmbedded());
     DataFormat format = ReleaseFormat.read(previous.source());
     boolean runsBeside = format.runsBeside(ReleaseFormat.read(installation.layout().current()));
     if (!runsBeside) {

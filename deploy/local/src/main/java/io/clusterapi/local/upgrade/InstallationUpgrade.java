@@ -67,7 +67,7 @@ public record InstallationUpgrade(
 
   /** Upgrades this server, or finishes its upgrade. The last server raises the feature level. */
   public void apply(boolean allowOutage) {
-    try (StackRecords.Lock lock = installation.lock();
+    try (StackRecords.Lock _ = installation.lock();
         UpgradeTurn turn = new UpgradeTurn(installation.options())) {
       turn.take();
       if (isInstalled()) {

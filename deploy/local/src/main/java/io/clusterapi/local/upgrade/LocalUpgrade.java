@@ -166,7 +166,7 @@ public record LocalUpgrade(
   /** Stops the stack, and lets no other command start it until the work is done. */
   private void stopped(FileWork work) throws IOException {
     StackRecords records = new StackRecords(options.state());
-    try (StackRecords.Lock lock = records.lock()) {
+    try (StackRecords.Lock _ = records.lock()) {
       records.stopAll(StackListener.NONE);
       work.run();
     }

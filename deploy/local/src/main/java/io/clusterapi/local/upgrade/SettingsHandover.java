@@ -18,7 +18,7 @@ public record SettingsHandover(Path project, StateFolder state) {
   /** The earlier package's settings, if this one has no file. */
   public Optional<SettingsFile> findInherited() {
     return findEarlier()
-        .filter(any -> Files.notExists(own().path()))
+        .filter(_ -> Files.notExists(own().path()))
         .map(file -> file.with(STATE, state.root().toString()));
   }
 
@@ -79,7 +79,7 @@ public record SettingsHandover(Path project, StateFolder state) {
         Files.exists(record())
             ? Optional.of(Path.of(SettingsFile.read(record()).text().strip()))
             : Optional.of(state.root().resolveSibling("capi.properties"))
-                .filter(any -> state.root().endsWith(".local"));
+                .filter(_ -> state.root().endsWith(".local"));
     return file.filter(Files::isRegularFile).map(SettingsFile::read);
   }
 

@@ -122,7 +122,7 @@ record StoredData(
   }
 
   private static String last(List<String> migrations) {
-    return migrations.isEmpty() ? "-" : migrations.get(migrations.size() - 1).split(" ")[0];
+    return migrations.isEmpty() ? "-" : migrations.getLast().split(" ")[0];
   }
 
   /** Whether the release that wrote this data also runs on the tables of that format. */

@@ -22,7 +22,7 @@ final class UpgradeTurn implements AutoCloseable {
 
   UpgradeTurn(Options options) {
     this.options = options;
-    this.database = new ServiceNetwork(options).address().map(any -> new ExternalDatabase(options));
+    this.database = new ServiceNetwork(options).address().map(_ -> new ExternalDatabase(options));
   }
 
   /** Holds the turn until {@link #close}. */

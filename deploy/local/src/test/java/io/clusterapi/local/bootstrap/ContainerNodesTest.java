@@ -73,7 +73,7 @@ class ContainerNodesTest {
             metadata: {name: a}
             spec: {template: {spec: {preKubeadmCommands: [first]}}}
             """,
-            name -> Optional.empty());
+            _ -> Optional.empty());
 
     Bundle equipped = nodes.equip(bundle);
 

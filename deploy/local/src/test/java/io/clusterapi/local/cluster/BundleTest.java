@@ -108,14 +108,14 @@ class BundleTest {
 
   @Test
   void aMissingVariableIsNamed() {
-    assertThatThrownBy(() -> Bundle.read(MANIFESTS, name -> Optional.empty()))
+    assertThatThrownBy(() -> Bundle.read(MANIFESTS, _ -> Optional.empty()))
         .isInstanceOf(TemplateError.class)
         .hasMessageContaining("NAME");
   }
 
   @Test
   void aFileWithoutObjectsIsRefused() {
-    assertThatThrownBy(() -> Bundle.read("# nothing\n", name -> Optional.empty()))
+    assertThatThrownBy(() -> Bundle.read("# nothing\n", _ -> Optional.empty()))
         .isInstanceOf(Failure.class);
   }
 
@@ -187,7 +187,7 @@ class BundleTest {
       out.write(
           "{\"type\":\"DELETED\",\"object\":{\"metadata\":{\"name\":\"demo\",\"resourceVersion\":\"8\"}}}\n"
               .getBytes(StandardCharsets.UTF_8));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

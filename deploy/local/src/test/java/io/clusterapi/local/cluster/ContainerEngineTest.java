@@ -93,7 +93,7 @@ class ContainerEngineTest {
                 new BufferedReader(Channels.newReader(client, StandardCharsets.UTF_8))
                     .lines()
                     .takeWhile(line -> !line.isEmpty())
-                    .forEach(header -> {});
+                    .forEach(_ -> {});
                 return client.write(
                     StandardCharsets.UTF_8.encode("HTTP/1.0 " + status + "\r\n\r\n" + body));
               }

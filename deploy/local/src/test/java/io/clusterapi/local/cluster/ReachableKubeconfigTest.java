@@ -17,7 +17,7 @@ class ReachableKubeconfigTest {
 
   @Test
   void anUnresolvableNameIsReplacedByItsAddressExceptForTheCertificate() {
-    assertThat(ReachableKubeconfig.of(KUBECONFIG, host -> Optional.of("127.60.0.1")))
+    assertThat(ReachableKubeconfig.of(KUBECONFIG, _ -> Optional.of("127.60.0.1")))
         .isEqualTo(
             """
             clusters:
@@ -37,6 +37,6 @@ class ReachableKubeconfigTest {
 
   @Test
   void aResolvableNameStays() {
-    assertThat(ReachableKubeconfig.of(KUBECONFIG, host -> Optional.empty())).isEqualTo(KUBECONFIG);
+    assertThat(ReachableKubeconfig.of(KUBECONFIG, _ -> Optional.empty())).isEqualTo(KUBECONFIG);
   }
 }

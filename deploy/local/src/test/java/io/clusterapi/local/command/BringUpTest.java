@@ -124,7 +124,7 @@ class BringUpTest {
   private Optional<LocalStack> bringUp() {
     Terminal terminal =
         new Terminal(new PrintStream(said, true, StandardCharsets.UTF_8), false, false, 80, 24);
-    return new BringUp(options, terminal, (component, exitCode) -> {}).run();
+    return new BringUp(options, terminal, (_, _) -> {}).run();
   }
 
   private static void waitFor(Optional<ProcessHandle> handle) {

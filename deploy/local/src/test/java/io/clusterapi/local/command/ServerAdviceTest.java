@@ -33,7 +33,7 @@ class ServerAdviceTest {
         new Capi(
             layout.systemPackage(),
             new Terminal(new PrintStream(out, true, UTF_8), false, false, 80, 24),
-            new Installation(layout, new ScriptedHost(command -> {})));
+            new Installation(layout, new ScriptedHost(_ -> {})));
   }
 
   @Test

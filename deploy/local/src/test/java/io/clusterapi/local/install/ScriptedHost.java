@@ -11,8 +11,8 @@ public record ScriptedHost(Consumer<List<String>> commands) implements Host {
   @Override
   public Result run(List<String> command) {
     commands.accept(command);
-    if (command.get(0).equals("rm")) {
-      Files.delete(new File(command.get(command.size() - 1)));
+    if (command.getFirst().equals("rm")) {
+      Files.delete(new File(command.getLast()));
     }
     return new Result(0, "");
   }

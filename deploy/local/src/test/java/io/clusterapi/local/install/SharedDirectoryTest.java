@@ -32,7 +32,7 @@ class SharedDirectoryTest {
     @Override
     public Result run(List<String> command) {
       String line = String.join(" ", command);
-      String last = command.get(command.size() - 1);
+      String last = command.getLast();
       commands.add(line);
       if (line.startsWith("getent passwd")) {
         return users.entrySet().stream()
@@ -126,7 +126,7 @@ class SharedDirectoryTest {
   }
 
   private InstallPlan plan(Map<String, String> settings) {
-    return new InstallPlanner(installation, List.of(new SettingChecks()), warning -> {})
+    return new InstallPlanner(installation, List.of(new SettingChecks()), _ -> {})
         .plan(new Release(layout.systemPackage(), "1.0.0-abc"), settings, Optional.empty());
   }
 }

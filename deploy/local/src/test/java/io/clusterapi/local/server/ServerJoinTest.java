@@ -146,6 +146,6 @@ class ServerJoinTest {
   private Installation server(String name) throws IOException {
     return new Installation(
         new InstallLayout(Files.createDirectory(directory.resolve(name)).toRealPath()),
-        new ScriptedHost(command -> {}));
+        new ScriptedHost(_ -> {}));
   }
 }

@@ -50,7 +50,7 @@ class ServerRestoreTest {
   void backUpAndErase() throws IOException {
     root = root.toRealPath();
     layout = new InstallLayout(root);
-    server = new Installation(layout, new ScriptedHost(command -> {}));
+    server = new Installation(layout, new ScriptedHost(_ -> {}));
     roles = root.resolve("srv/roles");
     write(roles, "roles");
     write(layout.configuration().resolve("oidc/ca.crt"), "company CA");

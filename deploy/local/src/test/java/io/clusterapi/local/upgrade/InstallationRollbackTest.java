@@ -46,12 +46,12 @@ class InstallationRollbackTest {
     while (true) {
       Installation installation = upgraded(directory.toRealPath().resolve("server-" + cuts));
       InstallationRollback rollback =
-          new InstallationRollback(installation, true, true, false, line -> {});
+          new InstallationRollback(installation, true, true, false, _ -> {});
       commandsLeft = cuts;
       try {
         rollback.run();
         break;
-      } catch (PowerCut expected) {
+      } catch (PowerCut _) {
         cuts++;
       }
       if (catchThrowable(() -> UpgradeRecord.requireNoOpenRestore(layout)) == null) {
@@ -77,11 +77,11 @@ class InstallationRollbackTest {
                     installation,
                     installation.currentRelease().orElseThrow(),
                     List.of(),
-                    line -> {})
+                    _ -> {})
                 ::plan)
         .hasMessageContaining("the release from before that upgrade");
 
-    new InstallationRollback(installation, true, true, false, line -> {}).run();
+    new InstallationRollback(installation, true, true, false, _ -> {}).run();
 
     assertDataIsOf("new");
   }

@@ -82,7 +82,7 @@ final class Redirects {
             int member = text.lastIndexOf('/');
             redirect.replacedOwner = text.substring(0, member);
             redirect.replacedName = text.substring(member + 1);
-            byName.computeIfAbsent(redirect.replacedName, any -> new ArrayList<>()).add(redirect);
+            byName.computeIfAbsent(redirect.replacedName, _ -> new ArrayList<>()).add(redirect);
           }
         }
       }

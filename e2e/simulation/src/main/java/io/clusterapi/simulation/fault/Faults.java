@@ -40,8 +40,8 @@ public final class Faults {
   private final Account account;
   private final Map<Fault, Double> probabilities = new EnumMap<>(Fault.class);
   private final Map<Fault, Integer> struck = new EnumMap<>(Fault.class);
-  private Consumer<String> crash = service -> {};
-  private Consumer<Loss> lose = loss -> {};
+  private Consumer<String> crash = _ -> {};
+  private Consumer<Loss> lose = _ -> {};
   private Loss plannedLoss;
   private int batchesUntilLoss;
 

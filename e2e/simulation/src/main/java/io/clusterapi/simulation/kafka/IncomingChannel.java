@@ -103,7 +103,7 @@ public final class IncomingChannel {
       LockSupport.parkNanos(faults.recordDelay(process.name(), settings.name()).toNanos());
       log.await(() -> true);
       if (knownStarts.getAndSet(log.starts()) != log.starts()) {
-        vertx.setTimer(NOTICES_RESTART.toMillis(), timer -> onReconnect.run());
+        vertx.setTimer(NOTICES_RESTART.toMillis(), _ -> onReconnect.run());
       }
       positions.replaceAll(log::validate);
       if (behind().isEmpty()) {
@@ -112,7 +112,7 @@ public final class IncomingChannel {
       Map<TopicPartition, List<ConsumerRecord<String, byte[]>>> batch = poll();
       CompletableFuture<Object> taken = new CompletableFuture<>();
       context.runOnContext(
-          nothing ->
+          _ ->
               CompletableFuture.completedFuture(batch)
                   .thenCompose(this::deliver)
                   .whenComplete(
@@ -170,10 +170,10 @@ public final class IncomingChannel {
     }
     Object payload = wanted == ConsumerRecords.class ? records : raw(records.iterator().next());
     return ((Uni<?>) call(payload))
-        .onFailure(failure -> payload instanceof ConsumerRecord)
+        .onFailure(_ -> payload instanceof ConsumerRecord)
         .recoverWithUni(failure -> reject(records.iterator().next(), failure))
         .subscribeAsCompletionStage()
-        .thenCompose(done -> commitBehind(records));
+        .thenCompose(_ -> commitBehind(records));
   }
 
   /** The failure strategy of the one channel that takes single records. */
@@ -217,7 +217,7 @@ public final class IncomingChannel {
     }
     uncommitted.add(offsets);
     vertx.setTimer(
-        COMMIT_BEHIND.toMillis(), timer -> log.commit(settings.group(), uncommitted.remove(0)));
+        COMMIT_BEHIND.toMillis(), _ -> log.commit(settings.group(), uncommitted.removeFirst()));
     return CompletableFuture.completedFuture(null);
   }
 }

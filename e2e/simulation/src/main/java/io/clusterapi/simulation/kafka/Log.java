@@ -94,7 +94,7 @@ public final class Log {
       truncate(key, random.nextInt(4) == 0 ? 0 : 1 + random.nextInt(10));
     }
     new TreeSet<>(committed.keySet())
-        .stream().filter(group -> random.nextInt(4) == 0).forEach(committed::remove);
+        .stream().filter(_ -> random.nextInt(4) == 0).forEach(committed::remove);
   }
 
   /** Removes the last records of a partition. */
@@ -168,7 +168,7 @@ public final class Log {
     Map<String, Map<String, Long>> lag = new TreeMap<>();
     for (String group : groups) {
       for (TopicPartition key : committed.getOrDefault(group, Map.of()).keySet()) {
-        lag.computeIfAbsent(group, absent -> new TreeMap<>())
+        lag.computeIfAbsent(group, _ -> new TreeMap<>())
             .put(key.topic(), (long) unread(group, List.of(key.topic()), false).size());
       }
     }
@@ -195,7 +195,7 @@ public final class Log {
   }
 
   List<ConsumerRecord<String, byte[]>> partition(TopicPartition key) {
-    return partitions.computeIfAbsent(key, absent -> new ArrayList<>());
+    return partitions.computeIfAbsent(key, _ -> new ArrayList<>());
   }
 
   int committed(String group, TopicPartition key) {
@@ -203,7 +203,7 @@ public final class Log {
   }
 
   void commit(String group, Map<TopicPartition, Integer> offsets) {
-    committed.computeIfAbsent(group, absent -> new HashMap<>()).putAll(offsets);
+    committed.computeIfAbsent(group, _ -> new HashMap<>()).putAll(offsets);
   }
 
   /** Waits until the broker is up and the condition holds. */

@@ -107,7 +107,7 @@ public final class OutgoingChannel {
     if (send.caller() == null) {
       send.answer().complete(null);
     } else {
-      send.caller().runOnContext(nothing -> send.answer().complete(null));
+      send.caller().runOnContext(_ -> send.answer().complete(null));
     }
   }
 }

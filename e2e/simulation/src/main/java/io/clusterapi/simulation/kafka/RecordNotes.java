@@ -35,7 +35,7 @@ public final class RecordNotes {
             " [%s: %s]".formatted(act.path("reason").asText(), act.path("message").asText()));
       }
       return text.toString();
-    } catch (JsonProcessingException | RuntimeException unreadable) {
+    } catch (JsonProcessingException | RuntimeException _) {
       return "is unreadable on " + record.topic();
     }
   }

@@ -101,7 +101,7 @@ public final class Scheduler {
   /** The instance of something that all processes of this simulation share. */
   @SuppressWarnings("unchecked") // Each key has one type.
   public <T> T shared(String key, Supplier<T> create) {
-    return (T) shared.computeIfAbsent(key, absent -> create.get());
+    return (T) shared.computeIfAbsent(key, _ -> create.get());
   }
 
   /** Takes the calling thread in, as a thread of the process "test", until {@link #leave}. */
@@ -271,7 +271,7 @@ public final class Scheduler {
   void unwind(VirtualProcess process) {
     for (Task task : tasks) {
       if (task.process == process && task != visitor) {
-        task.thread.setUncaughtExceptionHandler((thread, failure) -> {});
+        task.thread.setUncaughtExceptionHandler((_, _) -> {});
         wake(task);
       }
     }
@@ -381,7 +381,7 @@ public final class Scheduler {
       } else {
         try {
           me.waitsIn.wait();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           interrupted = true;
         }
       }

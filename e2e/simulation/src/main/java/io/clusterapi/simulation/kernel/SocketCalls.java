@@ -69,7 +69,7 @@ public final class SocketCalls {
       try {
         selected = selector.selectNow();
         return selected > 0;
-      } catch (IOException | ClosedSelectorException closed) {
+      } catch (IOException | ClosedSelectorException _) {
         return true;
       }
     }
@@ -144,7 +144,7 @@ public final class SocketCalls {
     }
     all.removeIf(selection -> !selection.selector.isOpen());
     all.add(new Selection(selector));
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   /** A {@link Socket} waits here, since {@link #connect} has made its descriptor non-blocking. */

@@ -79,7 +79,7 @@ public final class TimeCalls {
       CompletableFuture<T> future, Runnable action, long time, TimeUnit unit) {
     if (!future.isDone()) {
       Future<?> timer = timers().schedule(action, time, unit);
-      future.whenComplete((value, failure) -> timer.cancel(false));
+      future.whenComplete((_, _) -> timer.cancel(false));
     }
     return future;
   }

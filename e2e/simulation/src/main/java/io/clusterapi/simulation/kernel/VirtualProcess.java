@@ -37,7 +37,7 @@ public final class VirtualProcess {
   private final List<Runnable> afterEnd = new ArrayList<>();
   private int pruneAt = 64;
   private boolean alive = true;
-  private Predicate<InetSocketAddress> unreachable = address -> false;
+  private Predicate<InetSocketAddress> unreachable = _ -> false;
 
   /** How far its wall clock is ahead of the simulation's. */
   long clockOffsetNanos;
@@ -192,7 +192,7 @@ public final class VirtualProcess {
   private static void close(Closeable socket) {
     try {
       socket.close();
-    } catch (IOException | RuntimeException halfBuilt) {
+    } catch (IOException | RuntimeException _) {
       // Its constructor failed, so it has no descriptor.
     }
   }

@@ -54,7 +54,7 @@ final class Backend {
         int count = socket.getInputStream().read(piece);
         ended = count < 0;
         received.add(piece, Math.max(0, count));
-      } catch (SocketTimeoutException slow) {
+      } catch (SocketTimeoutException _) {
         if (process != 0 && database.isBlocked(process)) {
           break;
         }

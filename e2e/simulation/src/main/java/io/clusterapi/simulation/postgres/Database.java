@@ -41,7 +41,7 @@ public final class Database implements AutoCloseable {
 
   /** Creates it with the migrated tables of these schemas. */
   public static Database create(Scheduler scheduler, List<String> schemas) {
-    List<UUID> ids = schemas.stream().map(schema -> UUID.randomUUID()).toList();
+    List<UUID> ids = schemas.stream().map(_ -> UUID.randomUUID()).toList();
     return really(() -> new Database(scheduler, schemas, ids));
   }
 

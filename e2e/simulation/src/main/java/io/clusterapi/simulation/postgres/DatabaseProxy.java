@@ -96,7 +96,7 @@ public final class DatabaseProxy {
       } else if (session.isOpen() && session.waitsForALock()) {
         session.resume();
       }
-    } catch (IOException clientIsGone) {
+    } catch (IOException _) {
       session.close();
     }
   }

@@ -183,7 +183,7 @@ final class Beans {
     return Proxy.newProxyInstance(
         Beans.class.getClassLoader(),
         new Class<?>[] {Instance.class},
-        (proxy, method, arguments) ->
+        (_, method, arguments) ->
             switch (method.getName()) {
               case "get" -> get(type);
               case "isResolvable" -> matching(type, "").size() == 1;
@@ -204,7 +204,7 @@ final class Beans {
         .filter(has(Inject.class))
         .findFirst()
         .or(() -> all.stream().filter(one -> one.getParameterCount() == 0).findFirst())
-        .orElse(all.get(0));
+        .orElse(all.getFirst());
   }
 
   private static boolean hasScope(Class<?> type) {

@@ -110,7 +110,7 @@ public final class Channels {
     return Partial.implement(
         PausableChannel.class,
         "resume",
-        arguments -> {
+        _ -> {
           paused.remove(name).resume();
           return null;
         });

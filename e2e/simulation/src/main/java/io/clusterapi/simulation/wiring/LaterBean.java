@@ -26,7 +26,7 @@ final class LaterBean {
 
   static Object of(Class<?> type, Supplier<Object> bean) {
     InvocationHandler forward =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           try {
             method.setAccessible(true);
             return method.invoke(bean.get(), arguments);

@@ -12,7 +12,7 @@ final class Partial {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               if (!method.getName().equals(only)) {
                 throw new IllegalStateException("the simulation lacks " + method);
               }
@@ -21,6 +21,6 @@ final class Partial {
   }
 
   static <T> T unused(Class<T> type) {
-    return implement(type, "", arguments -> null);
+    return implement(type, "", _ -> null);
   }
 }

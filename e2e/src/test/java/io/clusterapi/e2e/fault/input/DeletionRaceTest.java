@@ -67,7 +67,7 @@ class DeletionRaceTest {
               .mapToObj(i -> i % 5 == 0 ? random.nextInt(200) : random.nextInt(LATEST_MILLIS))
               .toList();
       List<FaultCluster> clusters =
-          moments.stream().map(moment -> run.cluster(infrastructure, 1, 1)).toList();
+          moments.stream().map(_ -> run.cluster(infrastructure, 1, 1)).toList();
       ExecutorService threads = Executors.newFixedThreadPool(atOnce);
       try {
         List<Future<?>> all = new ArrayList<>();

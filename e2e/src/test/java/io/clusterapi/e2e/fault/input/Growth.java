@@ -54,8 +54,8 @@ record Growth(List<Use> uses) {
       return List.of("%d samples once warm are too few; let it run longer".formatted(warm.size()));
     }
     List<String> grown = new ArrayList<>();
-    Use first = warm.get(0);
-    Use last = warm.get(warm.size() - 1);
+    Use first = warm.getFirst();
+    Use last = warm.getLast();
     double outside = percent(Use::outsideKib);
     if (outside > PERCENT) {
       grown.add("outside the heap %+.2f %% in 10 min".formatted(outside));
@@ -88,8 +88,8 @@ record Growth(List<Use> uses) {
 
   /** For people: from the first sample that counts to the last. */
   String told() {
-    Use first = warm().get(0);
-    Use last = uses.get(uses.size() - 1);
+    Use first = warm().getFirst();
+    Use last = uses.getLast();
     return "RSS %d -> %d MiB, %+.2f %% in 10 min; outside the heap %d -> %d KiB, %+.2f %%; live heap %d -> %d KiB, %+.2f %%; files %d -> %d; threads %d -> %d; warnings %d"
         .formatted(
             first.rssKib() >> 10,
@@ -110,7 +110,7 @@ record Growth(List<Use> uses) {
 
   private double percent(ToLongFunction<Use> what) {
     List<Use> warm = warm();
-    return slope(warm, what) * TEN_MINUTES / what.applyAsLong(warm.get(0)) * 100;
+    return slope(warm, what) * TEN_MINUTES / what.applyAsLong(warm.getFirst()) * 100;
   }
 
   /** A millisecond, by least squares. */

@@ -84,9 +84,9 @@ class LargeRecordsTest {
                       "422 Cluster\\S* \"(fresh|small)\" is invalid: metadata.ownerReferences: .*"
                           + " has \\d+ bytes, and the limit is 1000000; shorten .*"));
     }
-    ManifestResult result = submit("large", fresh.toString(), 1).get(0);
+    ManifestResult result = submit("large", fresh.toString(), 1).getFirst();
     assertThat(result.getCode()).isEqualTo(422);
-    assertThat(result.getProblems().get(0).getField()).isEqualTo("metadata.ownerReferences");
+    assertThat(result.getProblems().getFirst().getField()).isEqualTo("metadata.ownerReferences");
     assertThat(stack.http().get(clusters + "/fresh").code()).isEqualTo(404);
 
     ObjectNode fitting = withOwners(cluster("fitting"), 7_000);
@@ -155,7 +155,7 @@ class LargeRecordsTest {
   }
 
   private ConsumerRecord<String, byte[]> awaitRecord(String topic, String keyPrefix) {
-    return awaitRecords(topic, keyPrefix, 1).get(0);
+    return awaitRecords(topic, keyPrefix, 1).getFirst();
   }
 
   private List<ConsumerRecord<String, byte[]>> awaitRecords(

@@ -126,7 +126,7 @@ class PoisonedTopicsTest {
           new ManifestTopic(stack)
               .submit("poison-" + FaultSettings.seed() + "-" + i, "apply", poison.get(i), 1);
       assertThat(results).hasSize(1);
-      assertThat(results.get(0).getCode()).isBetween(400, 499);
+      assertThat(results.getFirst().getCode()).isBetween(400, 499);
     }
   }
 
@@ -203,7 +203,7 @@ class PoisonedTopicsTest {
               header[1] = 1;
               long fingerprint =
                   org.apache.avro.SchemaNormalization.parsingFingerprint64(
-                      io.clusterapi.schemas.ReleasedSchemas.schemaOf(topic.records().get(0)));
+                      io.clusterapi.schemas.ReleasedSchemas.schemaOf(topic.records().getFirst()));
               java.nio.ByteBuffer.wrap(header)
                   .order(java.nio.ByteOrder.LITTLE_ENDIAN)
                   .putLong(2, fingerprint);
@@ -215,7 +215,7 @@ class PoisonedTopicsTest {
     try {
       CODEC.decode(value);
       return true;
-    } catch (EventCodec.UnreadableEvent e) {
+    } catch (EventCodec.UnreadableEvent _) {
       return false;
     }
   }

@@ -95,7 +95,7 @@ class SoakTest {
         rounds++;
         rows.add(StoredRows.of(stack.local(), TABLES));
         for (Component service : Component.simulatedStackServices()) {
-          uses.computeIfAbsent(service, unused -> new ArrayList<>())
+          uses.computeIfAbsent(service, _ -> new ArrayList<>())
               .add(use(service, (System.nanoTime() - began) / 1_000_000, rounds));
         }
       }
@@ -116,7 +116,7 @@ class SoakTest {
               new Growth(all).found().forEach(found -> grown.add(service.id() + ": " + found)));
     }
     Map<String, Long> early = rows.get(Growth.warm(rows.size()));
-    Map<String, Long> late = rows.get(rows.size() - 1);
+    Map<String, Long> late = rows.getLast();
     System.out.printf("F25 rows while there is no cluster: %s, then %s%n", early, late);
     late.forEach(
         (table, count) -> {

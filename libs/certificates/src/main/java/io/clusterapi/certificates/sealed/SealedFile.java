@@ -74,7 +74,7 @@ public final class SealedFile {
    * damaged or cut, so the content counts only once its end is read.
    */
   public static InputStream open(InputStream sealed, SealKeys keys) throws IOException {
-    return open(sealed, keys, name -> true);
+    return open(sealed, keys, _ -> true);
   }
 
   /** The same, but refuses a file that was written under another name. */
@@ -181,7 +181,7 @@ public final class SealedFile {
       this.decrypted = decrypted;
       try {
         inflated = new GZIPInputStream(decrypted, SEGMENT);
-      } catch (IOException e) {
+      } catch (IOException _) {
         throw source.explainFailure();
       }
     }
@@ -201,7 +201,7 @@ public final class SealedFile {
           decrypted.transferTo(OutputStream.nullOutputStream());
         }
         return count;
-      } catch (IOException e) {
+      } catch (IOException _) {
         throw source.explainFailure();
       }
     }

@@ -92,7 +92,7 @@ public class Isolation implements HealthIndicator {
       announcements.listenToReplicas(peers::hear);
     }
     boolean stoodAside = standsAside();
-    peers.round().filter(any -> !stopped).ifPresent(peer -> giveUp(peer, stoodAside));
+    peers.round().filter(_ -> !stopped).ifPresent(peer -> giveUp(peer, stoodAside));
   }
 
   private void giveUp(String peer, boolean stoodAside) {

@@ -35,7 +35,7 @@ public final class KubeconfigProxy {
     try {
       return Optional.ofNullable(
           YAML.readTree(Base64.getDecoder().decode(base64)).at(CLUSTER).path(FIELD).textValue());
-    } catch (IOException | IllegalArgumentException damaged) {
+    } catch (IOException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -45,7 +45,7 @@ public final class KubeconfigProxy {
       JsonNode config = YAML.readTree(kubeconfig);
       config.withObject(CLUSTER).put(FIELD, proxy);
       return YAML.writeValueAsString(config);
-    } catch (JsonProcessingException quotesTheKey) {
+    } catch (JsonProcessingException _) {
       throw new IllegalStateException("A generated kubeconfig is not YAML");
     }
   }

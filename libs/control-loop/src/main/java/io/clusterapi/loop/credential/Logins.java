@@ -130,7 +130,7 @@ public class Logins {
   }
 
   private Verdict verdict(Credential credential) {
-    Verdict verdict = verdicts.computeIfAbsent(credential.digest(), digest -> new Verdict());
+    Verdict verdict = verdicts.computeIfAbsent(credential.digest(), _ -> new Verdict());
     if (verdicts.size() > MOST_KNOWN) {
       verdicts.remove(verdicts.keySet().iterator().next());
     }
@@ -241,7 +241,7 @@ public class Logins {
       // The mistakes of others never hold a password that has worked.
       Optional<Instant> held =
           Lockout.findHold(ended, standing, mine.tenant(), now)
-              .filter(until -> standing != Standing.ACCEPTED);
+              .filter(_ -> standing != Standing.ACCEPTED);
       if (held.isPresent()) {
         return withdraw.replaceWith(Uni.createFrom().<T>failure(failure(credential, held.get())));
       }

@@ -149,7 +149,7 @@ public class Database {
     Duration timeout;
     try {
       timeout = DurationConverter.parseDuration(text);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       timeout = Duration.ZERO;
     }
     if (timeout.toSeconds() < 1 || timeout.toHours() > 0) {

@@ -64,7 +64,7 @@ class DatabasePool implements PgPoolCreator {
   public Pool create(Input input) {
     Vertx vertx = input.vertx();
     ignoreLateTimeouts(vertx);
-    PgConnectOptions common = new PgConnectOptions(input.pgConnectOptionsList().get(0));
+    PgConnectOptions common = new PgConnectOptions(input.pgConnectOptionsList().getFirst());
     common.setConnectTimeout(CONNECT_MILLIS).setTcpKeepAlive(true);
     connections = PgDriver.INSTANCE.createConnectionFactory(vertx, () -> options(vertx, common));
     Pool pool =
@@ -106,7 +106,7 @@ class DatabasePool implements PgPoolCreator {
     Future<SqlConnection> login = connections.connect(context);
     return login
         .timeout(settings.callTimeout().toMillis(), TimeUnit.MILLISECONDS)
-        .onFailure(late -> login.onSuccess(SqlConnection::close))
+        .onFailure(_ -> login.onSuccess(SqlConnection::close))
         .compose(this::prepare);
   }
 
@@ -116,7 +116,7 @@ class DatabasePool implements PgPoolCreator {
         .query(preparation)
         .execute()
         .map(connection)
-        .onFailure(failure -> connection.close());
+        .onFailure(_ -> connection.close());
   }
 
   private Future<PgConnectOptions> options(Vertx vertx, PgConnectOptions common) {
@@ -189,10 +189,10 @@ class DatabasePool implements PgPoolCreator {
             socket -> {
               Promise<Boolean> answer = Promise.promise();
               socket.handler(first -> answer.tryComplete(first.getByte(0) == 'S'));
-              socket.closeHandler(nothing -> answer.tryFail("the database closed the connection"));
-              return socket.write(ASK_FOR_TLS).compose(nothing -> answer.future());
+              socket.closeHandler(_ -> answer.tryFail("the database closed the connection"));
+              return socket.write(ASK_FOR_TLS).compose(_ -> answer.future());
             })
         .timeout(settings.callTimeout().toMillis(), TimeUnit.MILLISECONDS)
-        .onComplete(answer -> client.close());
+        .onComplete(_ -> client.close());
   }
 }

@@ -48,7 +48,7 @@ final class PoolConnections {
     Deadline deadline = new Deadline(channel);
     channel.pipeline().addBefore(driver.name(), "deadline", deadline);
     open.add(deadline);
-    channel.closeFuture().addListener(closed -> open.remove(deadline));
+    channel.closeFuture().addListener(_ -> open.remove(deadline));
   }
 
   /** Closes the connections at rest. After a failover, each of them would cost a call its time. */

@@ -64,7 +64,7 @@ public class Sessions {
               Context context = VertxContext.createNewDuplicatedContext(vertx.getOrCreateContext());
               VertxContextSafetyToggle.setContextSafe(context, true);
               context.runOnContext(
-                  nothing ->
+                  _ ->
                       Panache.withSession(query)
                           .subscribe()
                           .with(emitter::complete, emitter::fail));

@@ -24,8 +24,8 @@ public final class Places implements Limit {
 
   /** Frees a place that {@link QueueOrder#poll} has taken for this cluster. */
   public void free(ClusterKey key) {
-    ofNamespace.computeIfPresent(key.namespace(), (same, held) -> held > 1 ? held - 1 : null);
-    ofCluster.computeIfPresent(key, (same, held) -> held > 1 ? held - 1 : null);
+    ofNamespace.computeIfPresent(key.namespace(), (_, held) -> held > 1 ? held - 1 : null);
+    ofCluster.computeIfPresent(key, (_, held) -> held > 1 ? held - 1 : null);
     free++;
   }
 

@@ -72,7 +72,7 @@ public class Storms {
 
   /** That work has ended, or does not wait any more. */
   public synchronized void leave(ClusterKey key) {
-    work.computeIfPresent(key.namespace(), (same, count) -> count > 1 ? count - 1 : null);
+    work.computeIfPresent(key.namespace(), (_, count) -> count > 1 ? count - 1 : null);
   }
 
   /** Notes the CPU time of a step of planning, and the time that it took. */

@@ -145,7 +145,7 @@ public class Announcements {
     pool.preparedQuery("select pg_notify($1, $2)")
         .execute(Tuple.of(on, text))
         .subscribe()
-        .with(sent -> then.run(), lost -> then.run());
+        .with(_ -> then.run(), _ -> then.run());
   }
 
   private void run() {
@@ -175,7 +175,7 @@ public class Announcements {
   private void pass(PGNotification[] heard) {
     for (PGNotification notification : heard) {
       listeners
-          .getOrDefault(notification.getName(), text -> {})
+          .getOrDefault(notification.getName(), _ -> {})
           .accept(notification.getParameter());
     }
   }

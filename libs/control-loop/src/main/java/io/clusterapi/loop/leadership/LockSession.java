@@ -217,7 +217,7 @@ final class LockSession {
     if (closing != null) {
       try {
         closing.close();
-      } catch (SQLException e) {
+      } catch (SQLException _) {
         // The server has ended the session.
       }
     }

@@ -196,7 +196,7 @@ public class Locks {
       } catch (SQLException e) {
         loseSession(e);
         LockSupport.parkNanos(LOOK_AGAIN.toNanos());
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         stop();
       }
     }

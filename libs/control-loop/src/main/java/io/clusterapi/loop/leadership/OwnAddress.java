@@ -37,7 +37,7 @@ public class OwnAddress {
   private static String ownHost() {
     try {
       return InetAddress.getLocalHost().getHostAddress();
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return "127.0.0.1";
     }
   }

@@ -244,7 +244,7 @@ public class Ownership {
 
   private void advance(Set<Integer> numbers, Phase phase) {
     numbers.forEach(
-        number -> claims.computeIfPresent(number, (same, claim) -> new Claim(claim.term(), phase)));
+        number -> claims.computeIfPresent(number, (_, claim) -> new Claim(claim.term(), phase)));
     onChange.run();
   }
 }

@@ -40,12 +40,12 @@ final class AcknowledgedInOrder {
       inFlight += records;
       more = inFlight < mostAtOnce;
       answered =
-          last.thenCompose(earlier -> done)
-              .handle((nothing, failure) -> failure == null ? batch.ack() : refuse(batch, failure))
+          last.thenCompose(_ -> done)
+              .handle((_, failure) -> failure == null ? batch.ack() : refuse(batch, failure))
               .thenCompose(Function.identity());
       last = answered;
     }
-    CompletionStage<Void> ended = answered.whenComplete((nothing, failure) -> ended(records));
+    CompletionStage<Void> ended = answered.whenComplete((_, _) -> ended(records));
     return more ? CompletableFuture.completedStage(null) : ended;
   }
 

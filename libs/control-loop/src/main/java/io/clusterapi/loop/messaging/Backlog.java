@@ -69,7 +69,7 @@ public class Backlog {
         if (!isEmpty(reader, group.getValue(), wanted, fromStart, wait)) {
           return Optional.of(true);
         }
-      } catch (TimeoutException e) {
+      } catch (TimeoutException _) {
         return Optional.empty();
       }
     }

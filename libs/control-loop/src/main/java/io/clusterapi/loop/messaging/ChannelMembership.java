@@ -56,7 +56,7 @@ class ChannelMembership {
     AtomicBoolean away = new AtomicBoolean();
     vertx.setPeriodic(
         LOOK_EVERY.toMillis(),
-        timer -> {
+        _ -> {
           if (leadership.isServing()
               && ownership.isCutOff(GroupMember.CUT_OFF)
               && away.compareAndSet(false, true)) {
@@ -79,7 +79,7 @@ class ChannelMembership {
         .eventually(back)
         .subscribe()
         .with(
-            done -> {},
+            _ -> {},
             failure -> LOG.debugf("a channel did not leave its group: %s", failure.getMessage()));
   }
 

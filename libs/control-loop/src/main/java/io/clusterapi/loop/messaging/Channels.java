@@ -101,10 +101,10 @@ public class Channels {
   Map<String, Set<Topic>> topics() {
     Map<String, Set<Topic>> topics = new HashMap<>();
     topics
-        .computeIfAbsent(statesGroup(), group -> new HashSet<>())
+        .computeIfAbsent(statesGroup(), _ -> new HashSet<>())
         .addAll(definition.subscriptions());
     topics
-        .computeIfAbsent(commandsGroup(), group -> new HashSet<>())
+        .computeIfAbsent(commandsGroup(), _ -> new HashSet<>())
         .addAll(definition.commandTopics());
     topics.values().removeIf(Set::isEmpty);
     return topics;

@@ -85,15 +85,15 @@ public class CommandsConsumer implements HealthIndicator {
     // The next batch waits for the schemas too, so that the commands keep their order.
     return learn(records)
         .subscribeAsCompletionStage()
-        .thenCompose(learned -> acknowledged.take(batch, records.count(), take(records)));
+        .thenCompose(_ -> acknowledged.take(batch, records.count(), take(records)));
   }
 
   /** For an active replica, whose one thread hands over the next batch at any time. */
   Uni<Void> consumeInOrder(ConsumerRecords<String, byte[]> records) {
     CompletableFuture<CompletableFuture<Void>> queued =
         lastQueued
-            .thenCompose(earlier -> learn(records).subscribeAsCompletionStage())
-            .thenApply(learned -> take(records).subscribeAsCompletionStage());
+            .thenCompose(_ -> learn(records).subscribeAsCompletionStage())
+            .thenApply(_ -> take(records).subscribeAsCompletionStage());
     lastQueued = queued;
     return Uni.createFrom().completionStage(queued.thenCompose(applied -> applied));
   }

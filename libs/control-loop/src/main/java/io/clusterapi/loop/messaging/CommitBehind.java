@@ -100,7 +100,7 @@ class CommitBehind implements KafkaCommitHandler.Factory {
     private void later() {
       if (!committing && !ended) {
         committing = true;
-        vertx.setTimer(DELAY_MS, timer -> commit());
+        vertx.setTimer(DELAY_MS, _ -> commit());
       }
     }
 
@@ -111,7 +111,7 @@ class CommitBehind implements KafkaCommitHandler.Factory {
           .whenSaved()
           .chain(() -> consumer.commitAsync(underWay))
           .subscribe()
-          .with(done -> committed(), this::failed);
+          .with(_ -> committed(), this::failed);
     }
 
     private synchronized void committed() {

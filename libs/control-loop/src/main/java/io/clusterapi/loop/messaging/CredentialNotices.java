@@ -34,7 +34,7 @@ class CredentialNotices {
     this.changes = changes;
     this.ownership = ownership;
     this.announcements = announcements;
-    commits.onCommit((entries, origin) -> committed(entries));
+    commits.onCommit((entries, _) -> committed(entries));
   }
 
   void received(ReceivedState state) {

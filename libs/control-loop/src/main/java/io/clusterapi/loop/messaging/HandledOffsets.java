@@ -23,8 +23,8 @@ final class HandledOffsets {
     for (TopicPartition partition : records.partitions()) {
       List<ConsumerRecord<String, byte[]>> own = records.records(partition);
       batches
-          .computeIfAbsent(partition, absent -> new ArrayDeque<>())
-          .add(new Batch(own.get(own.size() - 1).offset() + 1, own.size(), work));
+          .computeIfAbsent(partition, _ -> new ArrayDeque<>())
+          .add(new Batch(own.getLast().offset() + 1, own.size(), work));
     }
   }
 

@@ -151,7 +151,7 @@ public class HistoryRelay implements HealthIndicator {
           return;
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -201,7 +201,7 @@ public class HistoryRelay implements HealthIndicator {
           page.stream()
               .flatMap(resource -> records.ofExisting(resource, clock.instant()).stream())
               .toList());
-      afterUid = page.get(page.size() - 1).uid();
+      afterUid = page.getLast().uid();
     }
   }
 
@@ -226,7 +226,7 @@ public class HistoryRelay implements HealthIndicator {
       send(batch);
       failing &= batch.isEmpty();
       if (!entries.isEmpty()) {
-        sent = entries.get(entries.size() - 1).revision();
+        sent = entries.getLast().revision();
       }
       progress.advance(() -> journal.newest() > sent);
       saveIfDue();

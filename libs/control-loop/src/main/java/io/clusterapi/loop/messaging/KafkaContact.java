@@ -88,9 +88,9 @@ class KafkaContact implements Contact {
       } finally {
         admin.close(Duration.ZERO);
       }
-    } catch (ExecutionException | KafkaException e) {
+    } catch (ExecutionException | KafkaException _) {
       return false;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return false;
     }

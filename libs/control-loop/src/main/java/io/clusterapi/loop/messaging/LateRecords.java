@@ -73,7 +73,7 @@ final class LateRecords {
               new TopicKey(record.topic(), RecordKey.parse(record.key())),
               Long.parseLong(CloudEvents.text(record.headers(), Relay.REVISION_HEADER)),
               record.value() == null));
-    } catch (RuntimeException notOfARelay) {
+    } catch (RuntimeException _) {
       return Optional.empty();
     }
   }

@@ -83,7 +83,7 @@ public final class Progress {
     try {
       return call.get()
           .whenComplete(
-              (done, failure) -> {
+              (_, failure) -> {
                 advance(() -> false);
                 if (failure != null) {
                   fail(failure);

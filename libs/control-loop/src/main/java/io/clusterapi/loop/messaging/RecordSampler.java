@@ -71,7 +71,7 @@ public class RecordSampler {
     for (TopicPartition partition : batch.partitions()) {
       List<ConsumerRecord<String, byte[]>> records = batch.records(partition);
       if (!records.isEmpty()) {
-        note(RecordSample.of(records.get(records.size() - 1)), false);
+        note(RecordSample.of(records.getLast()), false);
       }
     }
   }
@@ -157,12 +157,12 @@ public class RecordSampler {
     if (scheduled) {
       vertx.setTimer(
           Math.max(0, Duration.ofNanos(saveAt - System.nanoTime()).toMillis()) + 1,
-          timer ->
+          _ ->
               saveIfDue()
                   .eventually(this::scheduleSave)
                   .subscribe()
                   .with(
-                      done -> {},
+                      _ -> {},
                       failure -> LOG.debugf("samples were not saved: %s", failure.getMessage())));
     }
   }

@@ -184,7 +184,7 @@ public class Relay implements HealthIndicator {
     again = true;
     progress.expect();
     if (!stopped && running.compareAndSet(false, true)) {
-      context.runOnContext(nothing -> step());
+      context.runOnContext(_ -> step());
     }
   }
 
@@ -267,7 +267,7 @@ public class Relay implements HealthIndicator {
   }
 
   private void moveBehind(List<JournalEntry> entries) {
-    sent = entries.get(entries.size() - 1).revision();
+    sent = entries.getLast().revision();
     entries.forEach(JournalEntry::pack);
     saveBehind();
   }
@@ -417,7 +417,7 @@ public class Relay implements HealthIndicator {
       ended.complete(null);
       return;
     }
-    vertx.setTimer(RETRY_MS, timer -> step());
+    vertx.setTimer(RETRY_MS, _ -> step());
   }
 
   private void saveBehind() {
@@ -427,20 +427,20 @@ public class Relay implements HealthIndicator {
     saving = true;
     vertx.setTimer(
         SAVE_BEHIND_MS,
-        timer -> {
+        _ -> {
           long position = sent;
           sampler
               .saveWithPosition(position)
               .subscribe()
               .with(
-                  done -> {
+                  _ -> {
                     saved = position;
                     saving = false;
                     if (sent > saved) {
                       saveBehind();
                     }
                   },
-                  failure -> saving = false);
+                  _ -> saving = false);
         });
   }
 }

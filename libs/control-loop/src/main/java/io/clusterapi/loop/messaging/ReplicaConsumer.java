@@ -97,7 +97,7 @@ public class ReplicaConsumer implements HealthIndicator {
   /** Joins the group once the topics exist. */
   public void start() {
     thread.setDaemon(true);
-    thread.setUncaughtExceptionHandler((ended, failure) -> progress.fail(failure));
+    thread.setUncaughtExceptionHandler((_, failure) -> progress.fail(failure));
     thread.setContextClassLoader(ReplicaConsumer.class.getClassLoader());
     topics.done().thenRun(thread::start);
   }
@@ -107,7 +107,7 @@ public class ReplicaConsumer implements HealthIndicator {
     stopped = true;
     try {
       thread.join(LEAVE.multipliedBy(2).toMillis());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

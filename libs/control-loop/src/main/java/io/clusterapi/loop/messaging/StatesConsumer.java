@@ -110,7 +110,7 @@ public class StatesConsumer implements HealthIndicator {
     return learn(records)
         .subscribeAsCompletionStage()
         .thenCompose(
-            learned ->
+            _ ->
                 acknowledged.take(
                     batch,
                     records.count(),
@@ -211,7 +211,7 @@ public class StatesConsumer implements HealthIndicator {
         .recoverWithUni(
             failure -> {
               if (batch.size() == 1) {
-                return deadLetters.send(batch.get(0).record(), failure.getMessage());
+                return deadLetters.send(batch.getFirst().record(), failure.getMessage());
               }
               int half = batch.size() / 2;
               return store(batch.subList(0, half))

@@ -70,7 +70,7 @@ public class TopicCheck {
   private void checkAfter(Duration pause) {
     vertx.setTimer(
         pause.toMillis(),
-        timer ->
+        _ ->
             load()
                 .emitOn(TopicSetup.OWN_THREAD)
                 .chain(this::check)

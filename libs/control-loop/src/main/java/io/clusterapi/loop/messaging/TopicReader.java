@@ -119,7 +119,7 @@ public class TopicReader {
             if (ends.containsKey(partition)
                 && offset >= starts.get(partition)
                 && offset < ends.get(partition)) {
-              wanted.computeIfAbsent(partition, absent -> new TreeSet<>()).add(offset);
+              wanted.computeIfAbsent(partition, _ -> new TreeSet<>()).add(offset);
             }
           };
       samples.forEach(sample -> want.accept(sample.partition(), sample.offset()));

@@ -118,7 +118,7 @@ public class TopicSetup {
             () -> {
               try {
                 setup.takePlaces(timeout);
-              } catch (InterruptedException e) {
+              } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
               }
             },
@@ -167,7 +167,7 @@ public class TopicSetup {
         .item(() -> doubtful.stream().filter(topic -> !exists(topic)).collect(Collectors.toSet()))
         .runSubscriptionOn(OWN_THREAD)
         .emitOn(
-            caller == null ? Runnable::run : work -> caller.runOnContext(nothing -> work.run()));
+            caller == null ? Runnable::run : work -> caller.runOnContext(_ -> work.run()));
   }
 
   /** Blocks. */
@@ -216,7 +216,7 @@ public class TopicSetup {
         LOG.infof("created %d topics", created);
       }
       done.complete(null);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -234,7 +234,7 @@ public class TopicSetup {
           } catch (WrongSetting e) {
             LOG.error(e.getMessage());
             Quarkus.asyncExit(1);
-          } catch (TimeoutException e) {
+          } catch (TimeoutException _) {
             again(timeout, leads);
           }
         });

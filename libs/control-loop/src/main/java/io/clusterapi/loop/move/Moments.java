@@ -74,7 +74,7 @@ final class Moments {
     try (Statement statement = one.connection().createStatement()) {
       statement.execute("select 1");
       open.put(moment, new Open(one.connection(), System.nanoTime()));
-    } catch (SQLException e) {
+    } catch (SQLException _) {
       close(moment);
       throw ended();
     }

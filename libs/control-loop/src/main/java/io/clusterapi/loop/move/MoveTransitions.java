@@ -212,7 +212,7 @@ final class MoveTransitions {
     }
     try {
       Mapper.fromTree(object, kind(entry).type());
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       throw unreadable(entry);
     }
     return object;
@@ -221,7 +221,7 @@ final class MoveTransitions {
   private static JsonNode memory(MoveItem item) {
     try {
       return item.memory() == null ? null : Mapper.json().readTree(item.memory());
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw unreadable(item.entry());
     }
   }
@@ -234,7 +234,7 @@ final class MoveTransitions {
         throw unreadable(item.entry());
       }
       return state;
-    } catch (EventCodec.UnreadableEvent | IllegalArgumentException e) {
+    } catch (EventCodec.UnreadableEvent | IllegalArgumentException _) {
       throw unreadable(item.entry());
     }
   }

@@ -111,7 +111,7 @@ class ServiceBackups implements BackupParticipant {
     if (!peers.isEmpty()) {
       throw new MoveRefused(
           "a move or restore with "
-              + peers.get(0)
+              + peers.getFirst()
               + " is in progress: finish it before taking a backup");
     }
     return read(inventory.at(moment).namespaces());
@@ -149,7 +149,7 @@ class ServiceBackups implements BackupParticipant {
                 failure ->
                     failure instanceof PgException refusal
                         && NO_SNAPSHOT.contains(refusal.getSqlState()))
-            .transform(failure -> Moments.ended()));
+            .transform(_ -> Moments.ended()));
   }
 
   @Override

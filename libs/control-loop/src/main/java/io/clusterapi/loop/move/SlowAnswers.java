@@ -27,9 +27,9 @@ final class SlowAnswers<T> {
   /** Empty if the work has not ended yet. */
   Optional<T> ask(Object question, Supplier<T> work) {
     CompletableFuture<T> answer =
-        begun.computeIfAbsent(question, any -> CompletableFuture.supplyAsync(work, workers));
+        begun.computeIfAbsent(question, _ -> CompletableFuture.supplyAsync(work, workers));
     if (answer
-        .handle((result, failure) -> true)
+        .handle((_, _) -> true)
         .completeOnTimeout(false, wait.toMillis(), TimeUnit.MILLISECONDS)
         .join()) {
       begun.remove(question);
@@ -37,7 +37,7 @@ final class SlowAnswers<T> {
     }
     // The client may never ask again.
     answer.whenCompleteAsync(
-        (result, failure) -> begun.remove(question, answer),
+        (_, _) -> begun.remove(question, answer),
         CompletableFuture.delayedExecutor(KEPT_MINUTES, TimeUnit.MINUTES, Runnable::run));
     return Optional.empty();
   }

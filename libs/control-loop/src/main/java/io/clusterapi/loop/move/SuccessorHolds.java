@@ -78,7 +78,7 @@ public class SuccessorHolds {
   }
 
   private void show(HeldCluster held) {
-    Note because = new Note(MoveReason.ManagedElsewhere, held.reasons().get(0));
+    Note because = new Note(MoveReason.ManagedElsewhere, held.reasons().getFirst());
     get(store.find(Kinds.of(Cluster.class), held.cluster().namespace(), held.cluster().name()))
         .flatMap(cluster -> PausedCondition.show(cluster, because, clock.instant()))
         .ifPresent(transition -> get(commits.commit(transition)));

@@ -44,7 +44,7 @@ public record Origin(String service, String store, long revision) {
   static Instant timeOf(Headers headers) {
     try {
       return Instant.parse(read(headers, "ce_time"));
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Instant.EPOCH;
     }
   }
@@ -52,7 +52,7 @@ public record Origin(String service, String store, long revision) {
   private static long parseRevision(String text) {
     try {
       return text.isEmpty() ? 0 : Long.parseLong(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return 0;
     }
   }

@@ -204,7 +204,7 @@ public class Commits {
     if (unsure) {
       catchUp(batch);
     } else if (batch.isEmpty()) {
-      readOthers(behind).subscribe().with(read -> next(), this::skipAnnounced);
+      readOthers(behind).subscribe().with(_ -> next(), this::skipAnnounced);
     } else {
       write(batch);
     }
@@ -234,7 +234,7 @@ public class Commits {
         .chain(this::readOthers)
         .subscribe()
         .with(
-            read -> {
+            _ -> {
               unsure = false;
               if (batch.isEmpty()) {
                 next();
@@ -263,7 +263,7 @@ public class Commits {
               .delayIt()
               .by(LOOK_AGAIN)
               .subscribe()
-              .with(nothing -> look());
+              .with(_ -> look());
         }
         return;
       }
@@ -309,7 +309,7 @@ public class Commits {
         .chain(
             written ->
                 readOthers(written.base())
-                    .map(read -> committed(batch, json, written.base()))
+                    .map(_ -> committed(batch, json, written.base()))
                     .call(() -> readOthers(written.newest())))
         .subscribe()
         .with(
@@ -403,13 +403,13 @@ public class Commits {
       next();
       return;
     }
-    Throwable answer = Refusals.translate(batch.get(0).transition(), failure);
+    Throwable answer = Refusals.translate(batch.getFirst().transition(), failure);
     if (answer instanceof ResourceStore.Conflict) {
       conflicts.increment();
     } else if (answer == failure) {
       LOG.warnf("a commit could not be written to the database: %s", failure.getMessage());
     }
-    batch.get(0).answer().fail(answer);
+    batch.getFirst().answer().fail(answer);
     next();
   }
 

@@ -30,7 +30,7 @@ public final class CompactObjects {
     T object;
     try (JsonParser tokens = new SharedTexts(Mapper.json().treeAsTokens(tree))) {
       object = Mapper.json().readValue(tokens, type);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // It fails too, with a message that omits the value.
       return Mapper.fromTree(tree, type);
     }

@@ -95,7 +95,7 @@ final class CursorListing implements Listing {
   private Part advance(RowSet<Row> set) {
     List<Row> rows = new ArrayList<>();
     set.forEach(rows::add);
-    Row last = rows.get(rows.size() - 1);
+    Row last = rows.getLast();
     Long many = last.getLong("many");
     if (many != null) {
       nextRows = many <= PART_BYTES ? MANY : last.getLong("few") <= PART_BYTES ? FEW : 1;

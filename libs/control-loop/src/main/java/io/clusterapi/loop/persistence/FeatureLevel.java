@@ -143,7 +143,7 @@ public class FeatureLevel {
                 ObjectNode object = Journal.read(kind, row.getString("object"), seal);
                 features
                     .findAdded(kind.kind(), object, Optional.empty())
-                    .filter(feature -> users.size() < MOST_USERS)
+                    .filter(_ -> users.size() < MOST_USERS)
                     .ifPresent(
                         feature ->
                             users.add(

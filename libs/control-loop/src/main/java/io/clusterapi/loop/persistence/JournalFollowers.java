@@ -55,7 +55,7 @@ final class JournalFollowers {
   void remove(Executor where, Runnable follower) {
     groups.computeIfPresent(
         where,
-        (executor, group) -> {
+        (_, group) -> {
           group.followers = group.followers.stream().filter(each -> each != follower).toList();
           return group.followers.isEmpty() ? null : group;
         });

@@ -97,7 +97,7 @@ public final class ObjectShape {
     if (!object.has("status")) {
       return "";
     }
-    return owners.isEmpty() ? label : owners.get(0);
+    return owners.isEmpty() ? label : owners.getFirst();
   }
 
   private static boolean isForAll(Kind kind) {

@@ -37,7 +37,7 @@ public final class Refusals {
                 + " version");
       }
       if (MOVING.equals(pg.getSqlState())) {
-        return new Fence.Moving(transition.resources().get(0).namespace(), "a move");
+        return new Fence.Moving(transition.resources().getFirst().namespace(), "a move");
       }
       if (UNIQUE_VIOLATION.equals(pg.getSqlState())) {
         if ("inbox_pkey".equals(pg.getConstraint())) {

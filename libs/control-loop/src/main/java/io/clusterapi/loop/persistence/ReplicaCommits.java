@@ -190,7 +190,7 @@ public class ReplicaCommits {
               List<ReceivedState> fresh =
                   Arrays.stream(row.getArrayOfIntegers(0)).map(n -> states.get(n - 1)).toList();
               if (!fresh.isEmpty()) {
-                ReceivedState last = fresh.get(fresh.size() - 1);
+                ReceivedState last = fresh.getLast();
                 accepted =
                     new Accepted(last.topic(), last.key(), last.revision(), System.nanoTime());
               }
@@ -240,7 +240,7 @@ public class ReplicaCommits {
         .chain(
             entries -> {
               if (entries.isEmpty()
-                  || entries.get(entries.size() - 1).revision() != known + entries.size()) {
+                  || entries.getLast().revision() != known + entries.size()) {
                 throw ownership.superseded(
                     "the change journal no longer has all entries after revision %d, so this replica cannot catch up"
                         .formatted(known));

@@ -205,8 +205,8 @@ public class SqlResourceStore implements ResourceStore {
   private static Rows page(RowSet<Row> set, int limit) {
     List<Row> all = new ArrayList<>(set.size());
     set.forEach(all::add);
-    long revision = all.get(0).getLong("newest");
-    if (all.get(0).getString("uid") == null) {
+    long revision = all.getFirst().getLong("newest");
+    if (all.getFirst().getString("uid") == null) {
       return new Rows(List.of(), revision, Optional.empty());
     }
     if (limit == 0 || all.size() <= limit) {
@@ -304,7 +304,7 @@ public class SqlResourceStore implements ResourceStore {
             write.kind().kind(),
             write.name(),
             fence.admit(write.namespace(), commits.commitRequest(Transition.of(write, ids))))
-        .map(entries -> entries.get(0).resource());
+        .map(entries -> entries.getFirst().resource());
   }
 
   private StoredResource stored(Kind kind, Row row) {

@@ -131,7 +131,7 @@ final class WatchFeed {
    * began.
    */
   private void passStored(List<JournalEntry> entries) {
-    long next = entries.isEmpty() ? journal.newest() + 1 : entries.get(0).revision();
+    long next = entries.isEmpty() ? journal.newest() + 1 : entries.getFirst().revision();
     if (next > position + 1) {
       fail(new ResourceStore.Expired(position, next - 1));
       return;

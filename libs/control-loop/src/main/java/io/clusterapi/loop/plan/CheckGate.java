@@ -94,7 +94,7 @@ public final class CheckGate {
 
   /** The check that does not pass, if the owner has stopped for it between two replacements. */
   Optional<String> findFailure() {
-    return Optional.ofNullable(failure).filter(any -> !cleared);
+    return Optional.ofNullable(failure).filter(_ -> !cleared);
   }
 
   void write(HasMetadata owner) {

@@ -69,7 +69,7 @@ public final class Index<T, K> {
     Map<K, List<T>> groups = new LinkedHashMap<>();
     for (Object object : objects) {
       for (K key : keysOf(object)) {
-        groups.computeIfAbsent(key, absent -> new ArrayList<>()).add(type.cast(object));
+        groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(type.cast(object));
       }
     }
     return groups;

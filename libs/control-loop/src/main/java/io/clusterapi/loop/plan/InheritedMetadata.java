@@ -63,6 +63,6 @@ public final class InheritedMetadata {
     own.getAnnotations()
         .compute(
             list,
-            (key, before) -> inherited.isEmpty() ? null : String.join(",", inherited.keySet()));
+            (_, _) -> inherited.isEmpty() ? null : String.join(",", inherited.keySet()));
   }
 }

@@ -31,7 +31,7 @@ public final class RestoreCount {
   public static Optional<Instant> findSnapshotTime(ClusterSnapshot snapshot) {
     try {
       return find(EtcdRestore.SNAPSHOT_TIME, snapshot).map(Instant::parse);
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       // A foreign control plane may have any text there.
       return Optional.empty();
     }

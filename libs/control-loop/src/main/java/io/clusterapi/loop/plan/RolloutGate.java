@@ -128,7 +128,7 @@ public final class RolloutGate {
       Supplier<Facts> source) {
     boolean stays = !owner.isMarkedForDeletion();
     this.obstacles = obstacles;
-    this.cluster = state.filter(any -> stays).orElse(null);
+    this.cluster = state.filter(_ -> stays).orElse(null);
     Facts facts =
         stays && (cluster != null || !obstacles.present().isEmpty()) ? source.get() : null;
     this.edit = facts == null ? null : classify(facts);
@@ -136,7 +136,7 @@ public final class RolloutGate {
     RolloutReport unchecked =
         cluster == null ? null : NextReport.decide(owner, cluster, facts, edit != null, now);
     Optional<RolloutReport> last =
-        clearance.flatMap(any -> RolloutReport.of(owner.getMetadata().getAnnotations()));
+        clearance.flatMap(_ -> RolloutReport.of(owner.getMetadata().getAnnotations()));
     this.checks =
         unchecked == null
                 || clearance.isEmpty()

@@ -240,7 +240,7 @@ public class DatabaseRecovery implements HealthIndicator {
         wakes.drainPermits();
         again = !stopped && tryStep();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -63,7 +63,7 @@ class HoldConditions {
   /** Calls the listener when {@link #show} has further work. It must not block. */
   void onNewCluster(Runnable listener) {
     commits.onCommit(
-        (entries, origin) -> {
+        (entries, _) -> {
           if (entries.stream().anyMatch(this::addsCluster) && !due.getAndSet(true)) {
             listener.run();
           }

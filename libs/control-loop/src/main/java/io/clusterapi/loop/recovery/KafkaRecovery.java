@@ -131,7 +131,7 @@ public class KafkaRecovery implements HealthIndicator {
         .completionStage(
             watcher
                 .completeOnTimeout(null, wait.toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete((done, failure) -> watchers.remove(watcher)));
+                .whenComplete((_, _) -> watchers.remove(watcher)));
   }
 
   void stop(@Observes ShutdownEvent event) {
@@ -192,7 +192,7 @@ public class KafkaRecovery implements HealthIndicator {
         wakes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
         wakes.drainPermits();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -68,7 +68,7 @@ class BackgroundCheck {
     this.unchecked = queue.unchecked();
     this.vertx = vertx;
     this.clock = clock;
-    commits.onCommit((entries, origin) -> busySince = System.nanoTime());
+    commits.onCommit((_, _) -> busySince = System.nanoTime());
     Gauge.builder("capi.reconcile.unchecked", unchecked::count)
         .description("Clusters that this process has not reconciled since it took them over")
         .register(metrics);
@@ -135,14 +135,14 @@ class BackgroundCheck {
     long began = System.nanoTime();
     // As the cluster's first input, the reload plans all of it.
     CompletableFuture<Void> step = queue.reload(next.key());
-    long limit = vertx.setTimer(LONGEST_STEP.toMillis(), timer -> step.complete(null));
+    long limit = vertx.setTimer(LONGEST_STEP.toMillis(), _ -> step.complete(null));
     step.thenRun(
         () -> {
           vertx.cancelTimer(limit);
           long now = System.nanoTime();
           Duration rest =
               restAfter(next, Duration.ofNanos(now - began), Duration.ofNanos(now - busySince));
-          vertx.setTimer(Math.max(1, rest.toMillis()), timer -> checkNext());
+          vertx.setTimer(Math.max(1, rest.toMillis()), _ -> checkNext());
         });
   }
 

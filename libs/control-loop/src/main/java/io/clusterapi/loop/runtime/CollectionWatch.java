@@ -74,7 +74,7 @@ final class CollectionWatch<T> {
             .onCompletion()
             .failWith(() -> new IllegalStateException("the watch has ended"))
             .subscribe()
-            .with(taken -> {}, this::openLater);
+            .with(_ -> {}, this::openLater);
   }
 
   synchronized void close() {
@@ -135,14 +135,14 @@ final class CollectionWatch<T> {
         "the watch of %s in %s failed, so they will be listed again: %s",
         request.kind().plural(), request.scope().orElse("all namespaces"), failure.getMessage());
     complete = false;
-    vertx.setTimer(2_000, timer -> open());
+    vertx.setTimer(2_000, _ -> open());
     deliver();
   }
 
   private void deliverSoon() {
     if (!due) {
       due = true;
-      vertx.setTimer((long) PAUSE_MILLIS + items.size(), timer -> deliver());
+      vertx.setTimer((long) PAUSE_MILLIS + items.size(), _ -> deliver());
     }
   }
 

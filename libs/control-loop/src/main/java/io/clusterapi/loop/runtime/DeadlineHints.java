@@ -46,7 +46,7 @@ class DeadlineHints {
 
   synchronized void saveLater(ClusterKey key) {
     if (unsaved.add(key) && unsaved.size() == 1) {
-      vertx.setTimer(TOGETHER.toMillis(), timer -> save());
+      vertx.setTimer(TOGETHER.toMillis(), _ -> save());
     }
   }
 
@@ -59,7 +59,7 @@ class DeadlineHints {
     rows.save(List.copyOf(keys), wakes.findEarliest(keys))
         .subscribe()
         .with(
-            saved -> {},
+            _ -> {},
             failure -> {
               LOG.debugf("the hints of deadlines were not saved: %s", failure.getMessage());
               keys.forEach(this::saveLater);

@@ -65,7 +65,7 @@ public class FailedCalls {
    */
   public synchronized void record(ClusterKey key, FailedCall call, boolean last) {
     Map<String, List<Entry>> own =
-        namespaces.computeIfAbsent(key.namespace(), absent -> new LinkedHashMap<>());
+        namespaces.computeIfAbsent(key.namespace(), _ -> new LinkedHashMap<>());
     List<Entry> entries = own.remove(key.cluster());
     if (entries == null) {
       entries = new ArrayList<>();
@@ -100,7 +100,7 @@ public class FailedCalls {
             before.map(Entry::count).orElse(0) + 1);
     entries.add(entry);
     while (entries.stream().mapToInt(Entry::cost).sum() > SHARE) {
-      entries.remove(0);
+      entries.removeFirst();
     }
     return entry;
   }

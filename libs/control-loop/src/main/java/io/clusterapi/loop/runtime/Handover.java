@@ -52,7 +52,7 @@ class Handover {
     this.operations = operations;
     this.watched = watched;
     this.listeners = listeners;
-    commits.onCommit((entries, origin) -> entries.forEach(this::stopObservingIfMoved));
+    commits.onCommit((entries, _) -> entries.forEach(this::stopObservingIfMoved));
   }
 
   /** Begins to plan every cluster of open partitions once. It does not wait for that. */
@@ -105,7 +105,7 @@ class Handover {
   }
 
   private static boolean completes(CompletableFuture<Void> work, Duration wait) {
-    return work.thenApply(done -> true)
+    return work.thenApply(_ -> true)
         .completeOnTimeout(false, wait.toMillis(), TimeUnit.MILLISECONDS)
         .join();
   }

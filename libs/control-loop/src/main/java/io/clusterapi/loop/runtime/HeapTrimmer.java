@@ -26,7 +26,7 @@ class HeapTrimmer {
   private long trimmedBytes;
 
   void start(@Observes StartupEvent event, Vertx vertx, Leadership leadership) {
-    vertx.setPeriodic(PERIOD.toMillis(), timer -> trimIfIdle(leadership.isOverloaded()));
+    vertx.setPeriodic(PERIOD.toMillis(), _ -> trimIfIdle(leadership.isOverloaded()));
   }
 
   /**

@@ -77,10 +77,10 @@ class Leader {
     relay.start(positions[1], database.whenChecked());
     topicCheck.start(leadership.term());
     history.start(positions[0]);
-    vertx.setPeriodic(PRUNE_EVERY.toMillis(), timer -> prune());
+    vertx.setPeriodic(PRUNE_EVERY.toMillis(), _ -> prune());
     if (definition.owner() == Kinds.of(Secret.class).owner()) {
       reseal();
-      vertx.setPeriodic(LOOK_AT_KEYS_EVERY.toMillis(), timer -> reseal());
+      vertx.setPeriodic(LOOK_AT_KEYS_EVERY.toMillis(), _ -> reseal());
     }
     leadership.setServing(true);
     consumers.lead();
@@ -116,7 +116,7 @@ class Leader {
         .runIfDue()
         .subscribe()
         .with(
-            done -> {},
+            _ -> {},
             failure ->
                 LOG.warnf("the Secrets could not be re-encrypted: %s", failure.getMessage()));
   }

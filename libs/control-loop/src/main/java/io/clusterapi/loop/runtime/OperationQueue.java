@@ -41,7 +41,7 @@ final class OperationQueue<T> {
   }
 
   void add(String type, T operation, Rank rank) {
-    if (waiting.computeIfAbsent(type, absent -> new QueueOrder<>()).add(operation, rank)) {
+    if (waiting.computeIfAbsent(type, _ -> new QueueOrder<>()).add(operation, rank)) {
       storms.enter(rank.cluster());
     }
   }

@@ -187,7 +187,7 @@ class OperationRunner {
     for (Tried tried : known.values()) {
       if (!tried.ended && clusters.test(tried.clusterKey)) {
         found
-            .computeIfAbsent(tried.clusterKey, absent -> new ArrayList<>())
+            .computeIfAbsent(tried.clusterKey, _ -> new ArrayList<>())
             .add(
                 new OpenOperations.Open(
                     tried.intent.id(),
@@ -248,7 +248,7 @@ class OperationRunner {
     }
     CompletableFuture<Void> reported = tried.reported;
     gates
-        .get(0)
+        .getFirst()
         .check(tried.clusterKey, false)
         .emitOn(Infrastructure.getDefaultWorkerPool())
         .subscribe()
@@ -274,7 +274,7 @@ class OperationRunner {
     if (freed(tried) && !stopped) {
       OperationFailure waits = awaitingGate();
       tried.problem = new Problem(waits.reason(), waits.getMessage());
-      tried.timer = vertx.setTimer(GATE_PAUSE.toMillis(), id -> again(tried));
+      tried.timer = vertx.setTimer(GATE_PAUSE.toMillis(), _ -> again(tried));
     }
   }
 
@@ -287,7 +287,7 @@ class OperationRunner {
 
   private Uni<Void> recheck(ClusterKey clusterKey) {
     return Uni.createFrom()
-        .deferred(() -> gates.get(0).check(clusterKey, true))
+        .deferred(() -> gates.getFirst().check(clusterKey, true))
         .chain(
             verdict ->
                 verdict == Verdict.WAIT
@@ -327,7 +327,7 @@ class OperationRunner {
             })
         .subscribe()
         .with(
-            tried.rank.mark(notes.context()), result -> over(reported), failure -> over(reported));
+            tried.rank.mark(notes.context()), _ -> over(reported), _ -> over(reported));
   }
 
   private void keep(Tried tried, CallNotes notes, Throwable failure) {
@@ -406,7 +406,7 @@ class OperationRunner {
         boolean changed =
             awaited.filter(source -> changes.isOutdated(source, tried.credentialsAsOf)).isPresent();
         tried.timer =
-            vertx.setTimer(changed ? 1 : Math.max(1, delay.toMillis()), id -> again(tried));
+            vertx.setTimer(changed ? 1 : Math.max(1, delay.toMillis()), _ -> again(tried));
       }
     }
   }
@@ -416,7 +416,7 @@ class OperationRunner {
     awaiting.forEach(
         (tried, source) -> {
           if (CredentialChanges.concerns(changed, source) && vertx.cancelTimer(tried.timer)) {
-            tried.timer = vertx.setTimer(1, id -> again(tried));
+            tried.timer = vertx.setTimer(1, _ -> again(tried));
           }
         });
   }

@@ -131,7 +131,7 @@ record ReconcileInputs(
       WorkQueue queue,
       IdentityHashMap<Object, Object> replaced) {
     Class<? extends SpecificRecord> record =
-        Topics.named(viewed.received().topic()).records().get(0);
+        Topics.named(viewed.received().topic()).records().getFirst();
     Object what =
         viewed.received().state() != null
             ? viewed.received().state()
@@ -269,7 +269,7 @@ record ReconcileInputs(
 
   /** What the last reconciliation left, if nothing else has happened since. */
   static Optional<Unplanned> continued(List<Input> inputs) {
-    return inputs.size() == 1 && inputs.get(0) instanceof Input.Left left
+    return inputs.size() == 1 && inputs.getFirst() instanceof Input.Left left
         ? Optional.of(left.objects())
         : Optional.empty();
   }

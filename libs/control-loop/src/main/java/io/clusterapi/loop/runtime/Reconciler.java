@@ -246,7 +246,7 @@ class Reconciler {
     List<Input> rest = new ArrayList<>(attempts.inputs);
     if (commands.size() == 1) {
       rest.removeAll(commands);
-      commands.get(0).answer().fail(failure);
+      commands.getFirst().answer().fail(failure);
     } else {
       List<Input.Commanded> later = commands.subList(commands.size() / 2, commands.size());
       rest.removeAll(later);

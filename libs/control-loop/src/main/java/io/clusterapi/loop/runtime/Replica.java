@@ -145,7 +145,7 @@ class Replica implements Locks.Work {
               ending.start();
             })
         .whenComplete(
-            (ended, failure) -> {
+            (_, failure) -> {
               if (failure != null) {
                 ownership.superseded(
                     "the hand-over of partitions failed: " + PlainWords.of(failure));
@@ -157,7 +157,7 @@ class Replica implements Locks.Work {
     while (!Thread.currentThread().isInterrupted()) {
       try {
         step(statuses.take());
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         return;
       } catch (WrongSetting e) {
         firstLead.completeExceptionally(e);

@@ -82,7 +82,7 @@ public class Standstill {
     this.queue = queue;
     this.operations = operations;
     this.listeners = listeners;
-    commits.onCommit((entries, origin) -> entries.forEach(this::stopObserving));
+    commits.onCommit((entries, _) -> entries.forEach(this::stopObserving));
     Gauge.builder(
             "capi.move.namespaces",
             () -> fence.move().map(move -> move.namespaces().size()).orElse(0))
@@ -194,7 +194,7 @@ public class Standstill {
     if (!fence.isClosed()) {
       boolean drained =
           CompletableFuture.allOf(fence.raise(move), operations.drain(this::isFenced))
-              .thenApply(done -> true)
+              .thenApply(_ -> true)
               .completeOnTimeout(false, ROUND.toMillis(), TimeUnit.MILLISECONDS)
               .join();
       if (!drained) {

@@ -77,7 +77,7 @@ class StateFilter {
           return false;
         }
         affected = findAffected(state, known == null ? null : known.state(), next);
-      } catch (RuntimeException e) {
+      } catch (RuntimeException _) {
         // The reconciliation reports the planner's fault. Here it would stop all clusters.
         return false;
       }
@@ -99,7 +99,7 @@ class StateFilter {
     ClusterObjects objects = ClusterObjects.of(state, new Reads());
     List<String> uids = new ArrayList<>();
     for (Controller<?> controller : controllers) {
-      uids.addAll(Dependencies.findReaders(controller, objects, before, now, uid -> true));
+      uids.addAll(Dependencies.findReaders(controller, objects, before, now, _ -> true));
     }
     return uids;
   }

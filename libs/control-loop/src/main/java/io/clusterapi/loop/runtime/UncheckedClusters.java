@@ -79,11 +79,11 @@ final class UncheckedClusters {
     for (Survey one : left) {
       ClusterKey key = one.key();
       unchecked.add(key);
-      byNamespace.computeIfAbsent(key.namespace(), name -> new ArrayDeque<>()).push(key);
+      byNamespace.computeIfAbsent(key.namespace(), _ -> new ArrayDeque<>()).push(key);
       if (hints.containsKey(key)) {
         deadlines.add(new Deadline(key, hints.get(key)));
       }
-      if (key.isShared() || (long) one.rest() - left.get(0).rest() < RECENT_TRANSACTIONS) {
+      if (key.isShared() || (long) one.rest() - left.getFirst().rest() < RECENT_TRANSACTIONS) {
         recent.add(key);
       }
     }

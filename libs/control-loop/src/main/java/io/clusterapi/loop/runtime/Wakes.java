@@ -30,7 +30,7 @@ class Wakes {
   private final Vertx vertx;
   private final Clock clock;
   private final Map<String, Wake> wakes = new ConcurrentHashMap<>();
-  private volatile Consumer<ClusterKey> changed = key -> {};
+  private volatile Consumer<ClusterKey> changed = _ -> {};
 
   private static final class Wake {
     final ClusterKey clusterKey;
@@ -101,7 +101,7 @@ class Wakes {
     wake.timer =
         vertx.setTimer(
             far ? FARTHEST.toMillis() : Collections.max(List.of(delay, SOONEST)).toMillis(),
-            id -> {
+            _ -> {
               if (far && wakes.get(uid) == wake) {
                 schedule(uid, wake, due);
               } else if (wakes.remove(uid, wake)) {

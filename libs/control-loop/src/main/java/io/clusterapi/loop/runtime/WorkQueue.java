@@ -185,7 +185,7 @@ public class WorkQueue implements Intake {
     reloadsUnderWay.incrementAndGet();
     return CompletableFuture.allOf(
             keys.stream().map(this::reload).toArray(CompletableFuture[]::new))
-        .whenComplete((done, failure) -> reloadsUnderWay.decrementAndGet())
+        .whenComplete((_, _) -> reloadsUnderWay.decrementAndGet())
         // A caller's timeout must not skip the step before.
         .copy();
   }
@@ -267,7 +267,7 @@ public class WorkQueue implements Intake {
       Context context = seniority.rank(queued.key).mark(Context.empty());
       run.run(queued.key, this)
           .subscribe()
-          .with(context, done -> ended(queued), e -> ended(queued));
+          .with(context, _ -> ended(queued), _ -> ended(queued));
     }
   }
 
@@ -305,9 +305,9 @@ public class WorkQueue implements Intake {
         storms.leave(queued.key);
       }
       while (!queued.inputs.isEmpty()
-          && queued.inputs.get(0) instanceof Input.Viewed viewed
+          && queued.inputs.getFirst() instanceof Input.Viewed viewed
           && takeWithoutPlanning(queued.key, viewed.received())) {
-        queued.inputs.remove(0);
+        queued.inputs.removeFirst();
       }
       queued.active = false;
       if (queued.inputs.isEmpty()) {

@@ -179,7 +179,7 @@ final class ExportedTraces extends Traces {
   private static <T> Uni<T> endWith(Span span, Uni<T> work) {
     return work.onTermination()
         .invoke(
-            (item, failure, cancelled) -> {
+            (_, failure, _) -> {
               if (failure != null) {
                 span.setStatus(StatusCode.ERROR);
                 span.setAttribute(
@@ -218,7 +218,7 @@ final class ExportedTraces extends Traces {
     try {
       RecordKey parsed = RecordKey.parse(String.valueOf(key));
       return Optional.of(new ClusterKey(parsed.namespace(), parsed.cluster()));
-    } catch (IllegalArgumentException notAKey) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

@@ -44,7 +44,7 @@ class LoginsTest {
   void concurrentCallersWaitForOneLogin() {
     answers = new CompletableFuture<>();
     List<CompletableFuture<String>> all =
-        IntStream.range(0, 2000).mapToObj(n -> begin(logins, "team", "wrong")).toList();
+        IntStream.range(0, 2000).mapToObj(_ -> begin(logins, "team", "wrong")).toList();
     answers.complete(null);
 
     assertThat(all).allSatisfy(one -> assertThat(outcome(one)).contains("rejected"));
@@ -146,7 +146,7 @@ class LoginsTest {
               credential("team", RIGHT),
               () ->
                   Uni.createFrom().failure(new IllegalStateException("" + calls.incrementAndGet())),
-              failure -> Optional.empty());
+              _ -> Optional.empty());
       assertThat(call.subscribeAsCompletionStage()).isCompletedExceptionally();
     }
     assertThat(calls).hasValue(10);
@@ -181,7 +181,7 @@ class LoginsTest {
     return process
         .call(
             credential(tenant, password),
-            () -> Uni.createFrom().completionStage(answers.copy()).map(ready -> answer(password)),
+            () -> Uni.createFrom().completionStage(answers.copy()).map(_ -> answer(password)),
             failure -> Optional.of(failure.getMessage()))
         .onFailure(Logins::isRefusal)
         .recoverWithItem(Throwable::getMessage)

@@ -163,7 +163,7 @@ class OutageTest {
     get(vertx.timer(SHORT_TIMEOUT.toSeconds() + 1, TimeUnit.SECONDS));
     assertThat(uncaught).isEmpty();
     vertx.runOnContext(
-        now -> {
+        _ -> {
           throw new IllegalStateException("any other failure is still reported");
         });
     await().until(() -> uncaught.size() == 1);

@@ -160,7 +160,7 @@ class PoolerTest {
   private boolean answers() {
     try (Socket socket = new Socket("127.0.0.1", port)) {
       return socket.isConnected();
-    } catch (IOException notYet) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -69,7 +69,7 @@ class SessionsTest {
                   begun.add(name);
                   underWay.add(emitter);
                 });
-    return sessions.inTurn(statement).subscribe().with(context, done -> {}, failure -> {});
+    return sessions.inTurn(statement).subscribe().with(context, _ -> {}, _ -> {});
   }
 
   private static Context contextOf(String namespace, String cluster, long seniority) {

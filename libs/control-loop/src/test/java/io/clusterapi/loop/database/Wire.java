@@ -70,7 +70,7 @@ final class Wire implements AutoCloseable {
             () -> {
               try {
                 task.run();
-              } catch (IOException closed) {
+              } catch (IOException _) {
                 // A closed socket ends its thread.
               }
             });

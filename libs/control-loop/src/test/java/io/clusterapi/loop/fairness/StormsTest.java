@@ -188,8 +188,8 @@ class StormsTest {
 
   private void pass(Duration time) {
     Duration end = now.plus(time);
-    while (!timers.isEmpty() && timers.get(0).due().compareTo(end) <= 0) {
-      Timer next = timers.remove(0);
+    while (!timers.isEmpty() && timers.getFirst().due().compareTo(end) <= 0) {
+      Timer next = timers.removeFirst();
       now = next.due();
       next.task().run();
     }

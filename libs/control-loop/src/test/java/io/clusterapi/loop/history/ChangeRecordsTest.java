@@ -69,7 +69,7 @@ class ChangeRecordsTest {
     String shown = "variables[pin].value: Invalid value: [hidden]: must be a string";
     assertThat(parse(record.getObject()).at("/status/conditions/0/message").asText())
         .isEqualTo(shown);
-    assertThat(record.getActs().get(0).getMessage()).isEqualTo(shown);
+    assertThat(record.getActs().getFirst().getMessage()).isEqualTo(shown);
   }
 
   @Test
@@ -168,7 +168,7 @@ class ChangeRecordsTest {
   private ObjectChanged only(JournalEntry entry) {
     List<ChangeRecords.Keyed> made = records.of(entry);
     assertThat(made).hasSize(1);
-    return made.get(0).change();
+    return made.getFirst().change();
   }
 
   private static JournalEntry entry(

@@ -63,7 +63,7 @@ public final class HandReplica implements Locks.Work, AutoCloseable {
             journal, seal, Clock.systemUTC(), leadership, statements, new SimpleMeterRegistry());
     states = new ReceivedStates(pool, statements, commits);
     new JournalStart(journal).at(journal.positions().await().atMost(PATIENCE)[0]);
-    announcements.listen(commits::follow, locks::wake, source -> {});
+    announcements.listen(commits::follow, locks::wake, _ -> {});
     locks.offer(this);
     ledAtOnce = locks.seek(Duration.ZERO);
   }

@@ -34,7 +34,7 @@ class JoinedWritesTest {
   void anUrgentItemTakesTheWaitingOnesAlong() {
     writes.add(List.of("a"), false);
     writes.add(List.of("b"), true);
-    answers.get(0).complete(null);
+    answers.getFirst().complete(null);
     timers.forEach(Runnable::run);
 
     assertThat(begun).containsExactly("ab");
@@ -46,7 +46,7 @@ class JoinedWritesTest {
     writes.add(List.of("b"), false);
     timers.forEach(Runnable::run);
 
-    answers.get(0).completeExceptionally(new IllegalStateException());
+    answers.getFirst().completeExceptionally(new IllegalStateException());
 
     assertThat(failed).isCompletedExceptionally();
     assertThat(begun).containsExactly("a", "b");

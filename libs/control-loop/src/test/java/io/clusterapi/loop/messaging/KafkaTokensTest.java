@@ -47,7 +47,7 @@ class KafkaTokensTest {
     rsa.initialize(2048);
     keys = rsa.generateKeyPair();
     issuer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    answer("/keys", secret -> 200, () -> publicKeys());
+    answer("/keys", _ -> 200, () -> publicKeys());
     String right = "Basic " + base64("capi:a-secret".getBytes(StandardCharsets.UTF_8), false);
     answer(
         "/token",

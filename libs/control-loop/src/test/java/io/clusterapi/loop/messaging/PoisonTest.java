@@ -183,8 +183,8 @@ class PoisonTest {
     pool.preparedQuery("insert into event_schema values ($1, $2)")
         .executeAndAwait(
             Tuple.of(
-                SchemaNormalization.parsingFingerprint64(schemas.get(0)),
-                schemas.get(0).toString()));
+                SchemaNormalization.parsingFingerprint64(schemas.getFirst()),
+                schemas.getFirst().toString()));
     pool.preparedQuery("insert into view values ($1, 'default', $2, 'Secret', 'stored', 1, $3)")
         .executeAndAwait(
             Tuple.of(

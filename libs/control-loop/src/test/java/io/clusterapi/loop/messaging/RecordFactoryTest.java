@@ -105,10 +105,10 @@ class RecordFactoryTest {
   @Test
   void aStoredConditionIsPublishedWithoutTheValueThatItQuotes() {
     Published.Mapping<Cluster> conditions =
-        (cluster, meta, acts) ->
+        (cluster, meta, _) ->
             WorkloadObserved.newBuilder()
                 .setMeta(meta)
-                .setMessage(Metas.conditions(cluster.getStatus().conditions).get(0).getMessage())
+                .setMessage(Metas.conditions(cluster.getStatus().conditions).getFirst().getMessage())
                 .build();
     ObjectNode cluster =
         tree(
@@ -133,7 +133,7 @@ class RecordFactoryTest {
     Published<Cluster> row =
         new Published<>(Cluster.class, Topics.WORKLOAD_OBSERVED, conditions, null, null);
 
-    byte[] value = new RecordFactory(publishing(row), codec).records(entry).get(0).value();
+    byte[] value = new RecordFactory(publishing(row), codec).records(entry).getFirst().value();
 
     assertThat(((WorkloadObserved) codec.decode(value)).getMessage())
         .isEqualTo("a: Invalid value: [hidden]: must be text");
@@ -201,7 +201,7 @@ class RecordFactoryTest {
   private String digest(String object) {
     List<Outgoing> records = factory.records(entry(object, null));
     assertThat(records).hasSize(1);
-    return ((ResourceChanged) codec.decode(records.get(0).value())).getDigest();
+    return ((ResourceChanged) codec.decode(records.getFirst().value())).getDigest();
   }
 
   private static JournalEntry entry(String object, String formerCluster) {

@@ -57,7 +57,7 @@ class RecordShorteningTest {
 
   @Test
   void aDeletionKeepsTheOwnersThatServicesRead() throws IOException {
-    Schema schema = ReleasedSchemas.schemaOf(Topics.MACHINE_DESIRED.records().get(0));
+    Schema schema = ReleasedSchemas.schemaOf(Topics.MACHINE_DESIRED.records().getFirst());
     GenericRecord sample = (GenericRecord) sample(schema, "", "none");
     ((GenericRecord) sample.get("meta")).put("deletedAt", 1L);
     var state = codec.decode(encode(sample));
@@ -103,7 +103,7 @@ class RecordShorteningTest {
         yield record;
       }
       case UNION -> filled.startsWith(path) ? sample(schema.getTypes().get(1), path, filled) : null;
-      case ENUM -> new GenericData.EnumSymbol(schema, schema.getEnumSymbols().get(0));
+      case ENUM -> new GenericData.EnumSymbol(schema, schema.getEnumSymbols().getFirst());
       case ARRAY -> List.of(sample(schema.getElementType(), path, filled));
       case MAP ->
           Map.of(path.equals(filled) ? HUGE : "key", sample(schema.getValueType(), "-", ""));

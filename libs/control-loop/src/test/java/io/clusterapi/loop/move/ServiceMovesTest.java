@@ -86,7 +86,7 @@ class ServiceMovesTest {
         .command(
             new ClusterKey(namespace, "c"),
             namespace,
-            snapshot ->
+            _ ->
                 List.of(
                     new Effect.Create(
                         map(namespace, "sent", Map.of("copy", "x")), ConfigMapService.BECAUSE)))
@@ -179,7 +179,7 @@ class ServiceMovesTest {
 
     create(namespace, "written", Map.of("copy", "x"));
     queue
-        .command(new ClusterKey(namespace, "c"), namespace, snapshot -> List.of())
+        .command(new ClusterKey(namespace, "c"), namespace, _ -> List.of())
         .await()
         .atMost(PATIENCE);
     assertThat(find("written").object().path("data").has("copied")).isFalse();

@@ -16,7 +16,7 @@ class SlowAnswersTest {
     assertThat(answers.ask("q", () -> "first")).isEmpty();
     assertThat(answers.ask("q", () -> "second")).isEmpty();
     assertThat(work).hasSize(1);
-    work.get(0).run();
+    work.getFirst().run();
 
     assertThat(answers.ask("q", () -> "third")).contains("first");
     assertThat(answers.ask("q", () -> "anew")).isEmpty();

@@ -38,10 +38,10 @@ class CompactObjectsTest {
 
     assertThat(one.getMetadata().getLabels().get("tier"))
         .isSameAs(other.getMetadata().getLabels().get("tier"));
-    assertThat(one.getMetadata().getFinalizers().get(0))
-        .isSameAs(other.getMetadata().getFinalizers().get(0));
-    assertThat(one.getStatus().conditions.get(0).getMessage())
-        .isSameAs(other.getStatus().conditions.get(0).getMessage());
+    assertThat(one.getMetadata().getFinalizers().getFirst())
+        .isSameAs(other.getMetadata().getFinalizers().getFirst());
+    assertThat(one.getStatus().conditions.getFirst().getMessage())
+        .isSameAs(other.getStatus().conditions.getFirst().getMessage());
   }
 
   @Test

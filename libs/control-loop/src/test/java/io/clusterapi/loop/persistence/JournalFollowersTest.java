@@ -93,7 +93,7 @@ class JournalFollowersTest {
   @Test
   void oneThatFailsAndAThreadThatIsGoneKeepTheNewsFromNobody() {
     followers.add(
-        task -> {
+        _ -> {
           throw new RejectedExecutionException("ended");
         },
         () -> {});
@@ -129,7 +129,7 @@ class JournalFollowersTest {
     List<AtomicInteger> all = new ArrayList<>();
     IntStream.range(0, count)
         .forEach(
-            i -> {
+            _ -> {
               AtomicInteger wakes = new AtomicInteger();
               all.add(wakes);
               followers.add(loop, wakes::incrementAndGet);

@@ -97,7 +97,7 @@ class LostAnswersTest {
         public Uni<RowSet<Row>> execute(Tuple values) {
           return real.execute(values)
               .invoke(
-                  rows -> {
+                  _ -> {
                     if (toLose.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
                       throw new VertxException("Connection closed");
                     }
@@ -114,7 +114,7 @@ class LostAnswersTest {
     journal.startAt(1);
     Commits commits = commits(journal);
     List<Long> told = new CopyOnWriteArrayList<>();
-    commits.onCommit((entries, origin) -> entries.forEach(entry -> told.add(entry.revision())));
+    commits.onCommit((entries, _) -> entries.forEach(entry -> told.add(entry.revision())));
     commit(commits, "a");
     // That of the commit, and two of looking for what it did.
     toLose.set(3);

@@ -191,7 +191,7 @@ class PartitionFenceTest {
 
   @Test
   void anotherReplicaLearnsFormerLabelsSharedStatesAndMemories() {
-    StoredResource added = get(first.commits.commitRequest(add("", "shared"))).get(0).resource();
+    StoredResource added = get(first.commits.commitRequest(add("", "shared"))).getFirst().resource();
     ObjectNode labelled = added.object().deepCopy();
     labelled.withObject("/metadata/labels").put("tier", "gold");
     get(

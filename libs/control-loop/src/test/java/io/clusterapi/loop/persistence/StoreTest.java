@@ -75,7 +75,7 @@ class StoreTest extends StoreFixture {
 
     List<String> generations = IntStream.of(0, 1, 2, 3, 4, 1, 2, 5).mapToObj(deliver).toList();
 
-    assertThat(generations.get(0)).isEmpty();
+    assertThat(generations.getFirst()).isEmpty();
     assertThat(generations).map(generations::indexOf).containsExactly(0, 0, 2, 3, 3, 0, 2, 3);
   }
 
@@ -172,7 +172,7 @@ class StoreTest extends StoreFixture {
               try {
                 replace(seen, Map.of("n", Integer.toString(n + 1)));
                 successes.incrementAndGet();
-              } catch (ResourceStore.Conflict e) {
+              } catch (ResourceStore.Conflict _) {
                 conflicts.incrementAndGet();
               }
             }

@@ -174,7 +174,7 @@ class WatchTest {
     List<Uni<Boolean>> creates =
         IntStream.range(0, 100)
             .mapToObj(
-                i ->
+                _ ->
                     store
                         .create(
                             StoreFixture.MAP,

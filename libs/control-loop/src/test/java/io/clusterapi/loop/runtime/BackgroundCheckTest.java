@@ -171,7 +171,7 @@ class BackgroundCheckTest {
 
     assertThat(plannedWhole).contains("c10000").hasSizeLessThan(stuck.size());
     assertThat(queue.busy()).as("a move waits for these").contains(key("c9999"));
-    queue.unchecked().forget(key -> true);
+    queue.unchecked().forget(_ -> true);
   }
 
   @Test
@@ -192,7 +192,7 @@ class BackgroundCheckTest {
             deadlines, new Wakes(vertx, Clock.systemUTC()), AlwaysLeading.alone(), vertx);
     queue.start();
     new BackgroundCheck(rows, hints, seniority, queue, commits, vertx, Clock.systemUTC(), metrics)
-        .begin(Set.of(0), key -> true);
+        .begin(Set.of(0), _ -> true);
   }
 
   private void store(int count) {

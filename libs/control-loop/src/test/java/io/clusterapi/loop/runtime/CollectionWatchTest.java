@@ -77,7 +77,7 @@ class CollectionWatchTest implements CollectionRequest<String> {
   private ResourceStore store() {
     return fake(
         ResourceStore.class,
-        (store, method, arguments) -> {
+        (_, method, _) -> {
           if (method.getName().equals("watch")) {
             return changes;
           }
@@ -93,7 +93,7 @@ class CollectionWatchTest implements CollectionRequest<String> {
   private Vertx timers() {
     return fake(
         Vertx.class,
-        (vertx, method, arguments) -> {
+        (_, _, arguments) -> {
           if ((long) arguments[0] >= 1_000) {
             retries.add((Handler<Long>) arguments[1]);
           }

@@ -48,11 +48,11 @@ class FailedCallsTest {
     ClusterKey loud = new ClusterKey("loud", "shop");
     IntStream.range(0, 500).forEach(i -> calls.record(loud, call("Call" + i, "id"), false));
     assertThat(of(loud)).hasSizeBetween(10, 20);
-    assertThat(of(loud).get(0).newest().action()).isEqualTo("Call499");
+    assertThat(of(loud).getFirst().newest().action()).isEqualTo("Call499");
     for (int i = 0; i < FailedCalls.CLUSTERS + 10; i++) {
       calls.record(new ClusterKey("loud", "c" + i), call("Call", "id"), false);
     }
-    assertThat(calls.of(key -> true)).hasSize(FailedCalls.CLUSTERS).containsKey(QUIET);
+    assertThat(calls.of(_ -> true)).hasSize(FailedCalls.CLUSTERS).containsKey(QUIET);
   }
 
   @Test

@@ -65,9 +65,9 @@ class OperationQueueTest {
 
   @Test
   void operationsCountAsAStormUntilTheyEndOrAreForgotten() {
-    Storms storms = new Storms(() -> 0, (delay, task) -> {});
+    Storms storms = new Storms(() -> 0, (_, _) -> {});
     storms.notePlanning(5_000_000, 50_000_000);
-    OperationQueue<String> paced = new OperationQueue<>(64, type -> 64, storms, () -> {});
+    OperationQueue<String> paced = new OperationQueue<>(64, _ -> 64, storms, () -> {});
     for (int i = 0; i < 100; i++) {
       paced.add("subnet", "subnet " + i % 50, STORM);
     }
@@ -99,7 +99,7 @@ class OperationQueueTest {
   @Test
   void aStormLeavesPlacesForOtherClustersAndThoseForOtherNamespaces() {
     OperationQueue<String> wide =
-        new OperationQueue<>(64, type -> Integer.MAX_VALUE, new Storms(), () -> {});
+        new OperationQueue<>(64, _ -> Integer.MAX_VALUE, new Storms(), () -> {});
     for (int i = 0; i < 2_000; i++) {
       wide.add("instance", "machine " + i, STORM);
     }
@@ -119,7 +119,7 @@ class OperationQueueTest {
 
   @Test
   void theSlowHooksOfOneNamespaceLeaveAPlaceOfTheirType() {
-    OperationQueue<String> hooks = new OperationQueue<>(64, type -> 8, new Storms(), () -> {});
+    OperationQueue<String> hooks = new OperationQueue<>(64, _ -> 8, new Storms(), () -> {});
     for (int i = 0; i < 500; i++) {
       hooks.add("hook", "hook " + i, rank("a", "c" + i, i));
     }

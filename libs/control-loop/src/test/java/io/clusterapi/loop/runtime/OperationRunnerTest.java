@@ -83,7 +83,7 @@ class OperationRunnerTest {
         new ClusterKey("default", "c1"),
         new OperationIntent("op", "u", "Make", "token", "{}"),
         0,
-        (snapshot, operation, result) -> {
+        (_, operation, _) -> {
           if (operation.phase() == Phase.RETRYING) {
             // The thread that tells of the failure loses its processor.
             await(succeeded);
@@ -139,7 +139,7 @@ class OperationRunnerTest {
             new ClusterKey("team", "c1"),
             new OperationIntent("op", "u", "Make", "token", "{}"),
             0,
-            (key, operation, result) -> told.add(operation.phase()));
+            (_, operation, _) -> told.add(operation.phase()));
     assertThat(told.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(Phase.RETRYING);
     assertThat(told.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(Phase.RETRYING);
 
@@ -186,7 +186,7 @@ class OperationRunnerTest {
           new ClusterKey("team", "c1"),
           new OperationIntent(id, "u", "Make", "token", "{}"),
           0,
-          (key, operation, result) -> ended.add(operation.id()));
+          (_, operation, _) -> ended.add(operation.id()));
     }
 
     fence.raise(
@@ -205,7 +205,7 @@ class OperationRunnerTest {
   private static void await(CountDownLatch latch) {
     try {
       latch.await(300, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -17,7 +17,7 @@ final class OwnersCheck {
     for (JsonNode reference : write.object().at("/metadata/ownerReferences")) {
       Kinds.findByApiVersion(reference.path("apiVersion").asText(), reference.path("kind").asText())
           .filter(owner -> owner.owner() != dependant.owner() && owner.orphanable())
-          .filter(owner -> reference.path("controller").asBoolean())
+          .filter(_ -> reference.path("controller").asBoolean())
           .ifPresent(
               owner -> {
                 throw new AssertionError(

@@ -55,7 +55,7 @@ public class RunningCluster extends TestCluster {
     }
     commands.addAll(turn.sent(SpecificRecord.class));
     turn.begun().forEach(id -> places.put(id, ++begun));
-    turn.wakes().forEach((uid, at) -> wakes.compute(uid, (same, before) -> at.orElse(null)));
+    turn.wakes().forEach((uid, at) -> wakes.compute(uid, (_, _) -> at.orElse(null)));
     watched.putAll(turn.watchRequests());
     watched.keySet().removeIf(uid -> tables.find(uid).isEmpty());
     return turn;

@@ -171,7 +171,7 @@ class ServiceTest {
       taken =
           command(
                   new ClusterKey("default", cluster),
-                  snapshot -> {
+                  _ -> {
                     tries.incrementAndGet();
                     return List.of(
                         new Effect.Create(map(cluster, "patient." + cluster, Map.of()), BECAUSE));
@@ -202,13 +202,13 @@ class ServiceTest {
         List.of(
             command(
                 clusterKey,
-                before -> {
+                _ -> {
                   together.acquireUninterruptibly();
                   return List.of();
                 }),
             command(
                 clusterKey,
-                before -> List.of(new Effect.Create(map(cluster, name, Map.of()), BECAUSE))),
+                _ -> List.of(new Effect.Create(map(cluster, name, Map.of()), BECAUSE))),
             command(
                 clusterKey,
                 before ->
@@ -255,7 +255,7 @@ class ServiceTest {
                 JournalEntry.DESIRED,
                 Instant.now())));
 
-    get(command(shared, snapshot -> List.of()));
+    get(command(shared, _ -> List.of()));
   }
 
   @Test
@@ -313,7 +313,7 @@ class ServiceTest {
     broker.refuseRecords(
         Topics.RESOURCE_CHANGED.name(),
         () -> {
-          relay.start(revisions.get(0) - 1, CompletableFuture.completedStage(null));
+          relay.start(revisions.getFirst() - 1, CompletableFuture.completedStage(null));
           await().until(() -> countFailedSends() > failedBefore + revisions.size());
         });
 

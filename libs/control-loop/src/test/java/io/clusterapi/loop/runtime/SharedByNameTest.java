@@ -49,7 +49,7 @@ class SharedByNameTest {
             cluster,
             shared,
             new ClusterState(ClusterKey.shared("")),
-            namespace -> shared,
+            _ -> shared,
             () -> List.of(shared),
             readers,
             Instant.EPOCH,

@@ -30,7 +30,7 @@ class SharedEverywhereTest {
           own,
           own,
           new ClusterState(ClusterKey.shared("")),
-          namespace -> other,
+          _ -> other,
           () -> List.of(own, other),
           readers,
           Instant.EPOCH,

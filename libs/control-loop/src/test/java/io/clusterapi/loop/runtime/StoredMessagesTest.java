@@ -64,13 +64,13 @@ class StoredMessagesTest {
             .setMessage(SAID)
             .setActs(List.of(new Act("Lost", SAID, "")))
             .build();
-    planner = known -> List.of(new Effect.Publish("capi.workload.observed.v1", state));
+    planner = _ -> List.of(new Effect.Publish("capi.workload.observed.v1", state));
 
     assertThat(cluster.reconcile().transition().records().toString())
         .contains(SHOWN)
         .doesNotContain("hunter2");
     assertThat(cluster.reconcile().isIdle()).isTrue();
-    assertThat(state.getActs().get(0).getMessage()).as("the planner's record").isEqualTo(SAID);
+    assertThat(state.getActs().getFirst().getMessage()).as("the planner's record").isEqualTo(SAID);
   }
 
   @Test
@@ -83,7 +83,7 @@ class StoredMessagesTest {
             .setCluster("c1")
             .setName("m")
             .build();
-    planner = known -> List.of(new Effect.Send("capi.bootstrap.commands.v1", command));
+    planner = _ -> List.of(new Effect.Send("capi.bootstrap.commands.v1", command));
 
     assertThat(cluster.reconcile().sent(DiscardBootstrap.class))
         .extracting(sent -> sent.getAct().getMessage())

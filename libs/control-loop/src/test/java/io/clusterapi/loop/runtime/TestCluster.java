@@ -376,7 +376,7 @@ public class TestCluster extends ForwardingSnapshot {
 
   /** Lets a test plan with controllers that have defects. */
   protected void replaceControllers(UnaryOperator<Controller<?>> replacement) {
-    controllers.replaceAll((type, controller) -> replacement.apply(controller));
+    controllers.replaceAll((_, controller) -> replacement.apply(controller));
   }
 
   private static String topic(Class<?> record) {

@@ -62,7 +62,7 @@ class TwoBuildsPlanningTest {
 
   @Test
   void anOlderPlannerKeepsUnknownFieldsOfAnObjectAndOfItsMemory() {
-    Transition.ResourceWrite write = plan(1).resources().get(0);
+    Transition.ResourceWrite write = plan(1).resources().getFirst();
 
     assertThat(write.object().at("/spec/providerID").asText()).isEqualTo("aws:///i-1");
     assertThat(write.object().at("/spec/colour").asText()).isEqualTo("blue");
@@ -79,7 +79,7 @@ class TwoBuildsPlanningTest {
       Transition waiting = plan(5, feature);
 
       assertThat(waiting.commands()).isEmpty();
-      ObjectNode machine = waiting.resources().get(0).object();
+      ObjectNode machine = waiting.resources().getFirst().object();
       assertThat(machine.path("spec").has("providerID")).isFalse();
       assertThat(machine.at("/status/conditions/0/message").asText())
           .contains(feature + " needs feature level 6", "clusterctl upgrade level 6");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class UncheckedClustersTest {
   private static final Instant NOW = Instant.parse("2027-01-04T09:00:00Z");
   private static final int LONG_AGO = UncheckedClusters.RECENT_TRANSACTIONS;
-  private static final Predicate<ClusterKey> ALL = key -> true;
+  private static final Predicate<ClusterKey> ALL = _ -> true;
 
   private final UncheckedClusters unchecked = new UncheckedClusters();
 
@@ -100,7 +100,7 @@ class UncheckedClustersTest {
 
   @Test
   void aClusterThatLeavesAndComesBackIsCheckedAgain() {
-    Predicate<ClusterKey> again = key -> true;
+    Predicate<ClusterKey> again = _ -> true;
     unchecked.expect(ALL);
     unchecked.take(key("a/1"));
     unchecked.forget(ALL);

@@ -30,7 +30,7 @@ class WakesTest {
           Proxy.newProxyInstance(
               Vertx.class.getClassLoader(),
               new Class<?>[] {Vertx.class},
-              (proxy, method, values) ->
+              (_, method, values) ->
                   method.getName().equals("setTimer")
                       ? timer(values[1])
                       : (Object) (timers.remove(values[0]) != null));
@@ -54,7 +54,7 @@ class WakesTest {
   }
 
   private void set(ClusterKey clusterKey, Instant at) {
-    wakes.set(clusterKey, "u", at, (key, uid) -> due.add(key));
+    wakes.set(clusterKey, "u", at, (key, _) -> due.add(key));
   }
 
   /** The thread that set it lost its processor for 20 ms before it could note the timer. */
@@ -64,7 +64,7 @@ class WakesTest {
     set(CLUSTER, NOW);
     atOnce = false;
     assertThat(due).hasSize(1);
-    wakes.atLatest(CLUSTER, "u", NOW.plusSeconds(1), (key, uid) -> due.add(key));
+    wakes.atLatest(CLUSTER, "u", NOW.plusSeconds(1), (key, _) -> due.add(key));
     end();
     assertThat(due).hasSize(2);
   }

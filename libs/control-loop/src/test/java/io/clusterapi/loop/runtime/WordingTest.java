@@ -108,14 +108,14 @@ class WordingTest {
   }
 
   private io.fabric8.kubernetes.api.model.Condition condition() {
-    return cluster.get(Machine.class, "m1").getStatus().conditions.get(0);
+    return cluster.get(Machine.class, "m1").getStatus().conditions.getFirst();
   }
 
   private record Change() {}
 
   private TestService service() {
     return new TestService(
-        Owner.MACHINE, List.of(new Machines()), List.of(known -> List.of(summary())));
+        Owner.MACHINE, List.of(new Machines()), List.of(_ -> List.of(summary())));
   }
 
   private Effect summary() {

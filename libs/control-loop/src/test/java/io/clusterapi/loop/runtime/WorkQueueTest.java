@@ -44,7 +44,7 @@ class WorkQueueTest {
       new TestService(
           Owner.MACHINE,
           List.of(),
-          List.of(snapshot -> List.of()),
+          List.of(_ -> List.of()),
           Map.of(ClusterObserved.class, Set.of("phase", "conditions")));
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private final Seniority seniority = new Seniority();
@@ -213,19 +213,19 @@ class WorkQueueTest {
   void whileCpuIsShortAStormWaitsForItsPauseAndANeighbourDoesNot() {
     AtomicLong nanos = new AtomicLong();
     List<Runnable> timers = new ArrayList<>();
-    Storms storms = new Storms(nanos::get, (delay, task) -> timers.add(task));
+    Storms storms = new Storms(nanos::get, (_, task) -> timers.add(task));
 
     startStormBesideANeighbour(storms);
     assertThat(reconciler.keys).extracting(ClusterKey::namespace).containsExactly("storm", "other");
 
     nanos.addAndGet(storms.pause().toNanos());
-    timers.remove(0).run();
+    timers.removeFirst().run();
     assertThat(reconciler.keys).hasSize(3);
   }
 
   @Test
   void anExpiringResultPassesTheStormOfItsNamespace() {
-    WorkQueue wide = startStormBesideANeighbour(new Storms(() -> 0, (delay, task) -> {}));
+    WorkQueue wide = startStormBesideANeighbour(new Storms(() -> 0, (_, _) -> {}));
     ClusterKey sick = new ClusterKey("storm", "c499");
     reconciler.keys.clear();
 
@@ -245,7 +245,7 @@ class WorkQueueTest {
 
   @Test
   void aHandoverDoesNotWaitForThePausesOfAStorm() {
-    WorkQueue wide = startStormBesideANeighbour(new Storms(() -> 0, (delay, task) -> {}));
+    WorkQueue wide = startStormBesideANeighbour(new Storms(() -> 0, (_, _) -> {}));
 
     assertThat(wide.reload(wide.busy())).isNotDone();
 

@@ -70,7 +70,7 @@ public final class FilledObjects {
       }
       ObjectNode object = valid.deepCopy();
       visit(object, object, schema, "", field -> within(field, path));
-      visit(object, object, schema, "", field -> true);
+      visit(object, object, schema, "", _ -> true);
       Set<String> found = new TreeSet<>();
       collect(object, schema, "", found);
       if (found.contains(path)) {

@@ -20,7 +20,7 @@ public final class LoginsInMemory implements LoginLog {
   @Override
   public synchronized Uni<Void> change(
       String account, List<LoginTry> removed, List<LoginTry> added) {
-    List<LoginTry> tries = byAccount.computeIfAbsent(account, key -> new ArrayList<>());
+    List<LoginTry> tries = byAccount.computeIfAbsent(account, _ -> new ArrayList<>());
     tries.removeAll(removed);
     tries.addAll(added);
     return Uni.createFrom().voidItem();

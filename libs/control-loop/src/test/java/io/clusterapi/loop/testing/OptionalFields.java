@@ -106,7 +106,7 @@ public record OptionalFields(List<String> failures, Set<String> unfilled) {
     try {
       Optional<ObjectNode> existing = Optional.of(Mapper.toTree(used));
       return Admission.admit(kind, omission.stored(), existing, FieldValidation.STRICT) != null;
-    } catch (AdmissionRefused refused) {
+    } catch (AdmissionRefused _) {
       return false;
     }
   }
@@ -129,12 +129,12 @@ public record OptionalFields(List<String> failures, Set<String> unfilled) {
     HasMetadata stored;
     try {
       stored = read(kind, object);
-    } catch (AdmissionRefused refused) {
+    } catch (AdmissionRefused _) {
       return false;
     }
     try {
       return planners.create(stored);
-    } catch (RuntimeException | AssertionError e) {
+    } catch (RuntimeException | AssertionError _) {
       // Told when the object is planned with every field.
       return true;
     }

@@ -73,7 +73,7 @@ class ExportedTracesTest {
             .findAny()
             .orElseThrow();
     for (SpanData span = call; span != null; span = spans.get(span.getParentSpanId())) {
-      path.add(0, span.getName());
+      path.addFirst(span.getName());
     }
     assertThat(path)
         .containsExactly(

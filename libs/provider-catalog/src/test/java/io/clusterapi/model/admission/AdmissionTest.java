@@ -237,7 +237,7 @@ class AdmissionTest {
               assertThat(refused.errors())
                   .extracting(FieldError::path)
                   .containsExactly("spec.paused");
-              assertThat(refused.errors().get(0).type().reason())
+              assertThat(refused.errors().getFirst().type().reason())
                   .isEqualTo("FieldValueTypeInvalid");
             });
   }

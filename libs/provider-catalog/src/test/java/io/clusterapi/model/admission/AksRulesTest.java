@@ -277,7 +277,7 @@ MachinePool | 0.spec.spotMaxPrice | -1.0 |
             assertThat(
                     EmbeddedResource.listOf(entries(edited), "")
                         .get(i)
-                        .document(any -> GROUP)
+                        .document(_ -> GROUP)
                         .toString())
                 .as(path)
                 .doesNotContain("null");

@@ -39,7 +39,7 @@ class AzureManagedMappingTest {
   @ParameterizedTest
   @ValueSource(strings = {"ControlPlane", "MachinePool"})
   void everyFieldChangesARequestOrIsRefusedByName(String role) {
-    ObjectNode full = SchemaSample.of(Objects.kind(with(role, "")), name -> true).without("status");
+    ObjectNode full = SchemaSample.of(Objects.kind(with(role, "")), _ -> true).without("status");
     List<String> refused =
         Objects.refusals(full).stream()
             .filter(line -> line.contains("Forbidden: not supported"))
@@ -126,7 +126,7 @@ class AzureManagedMappingTest {
         """
                             .formatted(price)))
                 .object())
-            .get(0);
+            .getFirst();
 
     assertThat(pool.document(ResourceReference::name).get("properties"))
         .isEqualTo(

@@ -67,7 +67,7 @@ class DefaultingPropertyTest {
     ObjectNode stored;
     try {
       stored = Admission.admit(kind, sent, Optional.empty(), FieldValidation.STRICT).object();
-    } catch (AdmissionRefused refused) {
+    } catch (AdmissionRefused _) {
       return;
     }
 
@@ -83,7 +83,7 @@ class DefaultingPropertyTest {
   /** An object with about half of the optional fields of its kind. */
   private static ObjectNode partial(Kind kind, long seed) {
     Random random = new Random(seed);
-    return SchemaSample.of(kind, field -> random.nextBoolean());
+    return SchemaSample.of(kind, _ -> random.nextBoolean());
   }
 
   /** The object with some values of the wrong type. */

@@ -98,7 +98,7 @@ class EmptyObjectsTest {
     ObjectNode valid = Conversion.to(Objects.valid(kind.kind()), kind.apiVersion(version));
     ObjectNode sample =
         Conversion.to(
-            SchemaSample.of(kind, name -> true).without("status"), kind.apiVersion(version));
+            SchemaSample.of(kind, _ -> true).without("status"), kind.apiVersion(version));
     int covered = 0;
     for (var holder : fields.entrySet()) {
       for (UpstreamField field : holder.getValue()) {

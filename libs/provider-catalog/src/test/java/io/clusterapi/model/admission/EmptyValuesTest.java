@@ -66,7 +66,7 @@ class EmptyValuesTest {
     ObjectNode valid = Conversion.to(Objects.valid(kind.kind()), kind.apiVersion(version));
     ObjectNode sample =
         Conversion.to(
-            SchemaSample.of(kind, name -> true).without("status"), kind.apiVersion(version));
+            SchemaSample.of(kind, _ -> true).without("status"), kind.apiVersion(version));
     if (sample.at("/spec/topology") instanceof ObjectNode topology) {
       topology.put("version", "v1.33.1");
     }

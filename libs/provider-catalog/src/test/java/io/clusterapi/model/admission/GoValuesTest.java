@@ -91,7 +91,7 @@ class GoValuesTest {
     int covered = 0;
     for (Kind kind : Kinds.all()) {
       ObjectSchema schema = Schemas.of(kind);
-      ObjectNode sample = SchemaSample.of(kind, name -> true);
+      ObjectNode sample = SchemaSample.of(kind, _ -> true);
       for (Field field : fields(kind)) {
         if (UNDECODABLE.containsKey(field.type())) {
           covered++;

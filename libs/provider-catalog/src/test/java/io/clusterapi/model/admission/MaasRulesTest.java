@@ -98,7 +98,7 @@ class MaasRulesTest {
             List.of(
                 with("MaasCluster", "status", "{failureDomains: {hall-2: {controlPlane: true}}}")));
     UpstreamLayout.all().forEach(layout -> layout.arrive(objects));
-    assertThat(objects.all().get(0).at("/status/failureDomains").toString())
+    assertThat(objects.all().getFirst().at("/status/failureDomains").toString())
         .isEqualTo("[{\"name\":\"hall-2\",\"controlPlane\":true}]");
   }
 }

@@ -59,7 +59,7 @@ class MachineDrainRuleRulesTest {
                     .concat(" default}, spec: {%s}}")
                     .formatted(version, spec),
                 Limits.DEFAULT)
-            .get(0)
+            .getFirst()
             .tree();
     return Admission.admit(
             KIND, Conversion.toStorage(object), Optional.empty(), FieldValidation.STRICT)

@@ -95,7 +95,7 @@ class MachineHealthCheckRulesTest {
   }
 
   private static ObjectNode admitted(String yaml) {
-    ObjectNode object = Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).get(0).tree());
+    ObjectNode object = Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).getFirst().tree());
     return Admission.admit(KIND, object, Optional.empty(), FieldValidation.STRICT).object();
   }
 }

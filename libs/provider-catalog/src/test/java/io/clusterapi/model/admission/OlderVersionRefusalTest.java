@@ -56,7 +56,7 @@ class OlderVersionRefusalTest {
   }
 
   private static AdmissionRefused refused(String yaml) {
-    ObjectNode stored = Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).get(0).tree());
+    ObjectNode stored = Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).getFirst().tree());
     Kind kind =
         Kinds.findByApiVersion(stored.get("apiVersion").asText(), stored.get("kind").asText())
             .orElseThrow();

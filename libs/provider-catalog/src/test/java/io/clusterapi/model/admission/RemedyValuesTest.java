@@ -49,7 +49,7 @@ class RemedyValuesTest {
     for (ObjectNode valid : Objects.all()) {
       Kind kind = Objects.kind(valid);
       JsonNode schema = Schemas.of(kind).document();
-      visit(valid, valid, schema, SchemaSample.of(kind, name -> true), "spec", "spec");
+      visit(valid, valid, schema, SchemaSample.of(kind, _ -> true), "spec", "spec");
     }
     System.out.printf(
         "%d texts of advice in %d fields, %d values: %d faults%n",

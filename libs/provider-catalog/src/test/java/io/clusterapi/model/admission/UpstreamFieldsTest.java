@@ -68,7 +68,7 @@ class UpstreamFieldsTest {
               }
               String[] halves = line.split(" = ", 2);
               String[] field = halves[0].split(" ");
-              all.get(all.size() - 1)
+              all.getLast()
                   .fields()
                   .put(field[0], new Field(field[1], halves.length > 1 ? halves[1] : null));
             });

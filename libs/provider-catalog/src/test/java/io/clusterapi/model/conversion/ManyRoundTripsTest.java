@@ -56,7 +56,7 @@ class ManyRoundTripsTest {
   private static DynamicTest test(Arbitrary<ObjectNode> kind, Journey journey) {
     List<ObjectNode> first = new java.util.ArrayList<>();
     JqwikSession.run(() -> first.add(kind.generator(1_000).next(new Random(SEED)).value()));
-    String name = first.get(0).get("kind").asText();
+    String name = first.getFirst().get("kind").asText();
     return DynamicTest.dynamicTest(
         OBJECTS + " of " + name,
         () ->

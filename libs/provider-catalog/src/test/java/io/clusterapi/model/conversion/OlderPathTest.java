@@ -80,7 +80,7 @@ class OlderPathTest {
   @MethodSource("converted")
   void everyFieldThatTheOlderVersionHasIsFoundThere(Kind kind) {
     String apiVersion = kind.apiVersion("v1beta1");
-    ObjectNode sample = SchemaSample.of(kind, name -> true);
+    ObjectNode sample = SchemaSample.of(kind, _ -> true);
     ObjectNode older = Conversion.to(sample, apiVersion);
     List<String> fields = new ArrayList<>();
     leaves(sample.path("spec"), "spec", fields);
@@ -134,6 +134,6 @@ class OlderPathTest {
   }
 
   private static ObjectNode stored(String yaml) {
-    return Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).get(0).tree());
+    return Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).getFirst().tree());
   }
 }

@@ -206,7 +206,7 @@ class OlderStatusTest {
   }
 
   private static ObjectNode read(String yaml) {
-    return Manifests.read(yaml, Limits.DEFAULT).get(0).tree();
+    return Manifests.read(yaml, Limits.DEFAULT).getFirst().tree();
   }
 
   private static JsonNode find(JsonNode conditions, String type) {

@@ -116,7 +116,7 @@ class TranslationTest {
 
   @Test
   void brokenYamlIsRefusedWithItsLine() {
-    assertThat(Translation.of("storage:\n  files:\n\t- a", false, false).errors().get(0))
+    assertThat(Translation.of("storage:\n  files:\n\t- a", false, false).errors().getFirst())
         .startsWith("line 3, column 1: this is not valid YAML");
   }
 
@@ -127,9 +127,9 @@ class TranslationTest {
             .formatted("*a,".repeat(20), "*b,".repeat(20), "*c,".repeat(20));
     String repeated = "a: &a " + "x".repeat(20_000) + "\nb: [" + "*a,".repeat(100) + "]";
 
-    assertThat(Translation.of(laughs, false, false).errors().get(0)).contains("aliases expand");
-    assertThat(Translation.of(repeated, false, false).errors().get(0)).contains("256 KiB");
-    assertThat(Translation.of("[".repeat(30_000), false, false).errors().get(0)).contains("limit");
+    assertThat(Translation.of(laughs, false, false).errors().getFirst()).contains("aliases expand");
+    assertThat(Translation.of(repeated, false, false).errors().getFirst()).contains("256 KiB");
+    assertThat(Translation.of("[".repeat(30_000), false, false).errors().getFirst()).contains("limit");
     assertThat(
             Translation.of("storage: {files: [" + "a,".repeat(5000) + "]}", false, false).errors())
         .hasSize(10);

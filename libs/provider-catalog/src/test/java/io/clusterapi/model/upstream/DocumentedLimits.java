@@ -34,7 +34,7 @@ final class DocumentedLimits {
         type = SECTIONS.get(line);
       } else if (type != null) {
         for (String field : readFields(line).toList()) {
-          types.computeIfAbsent(field, any -> new TreeSet<>()).add(type);
+          types.computeIfAbsent(field, _ -> new TreeSet<>()).add(type);
         }
       }
     }

@@ -73,7 +73,7 @@ final class Answers implements AutoCloseable {
         (CompletableFuture<A>)
             reads.computeIfAbsent(
                 key,
-                absent -> Uni.createFrom().<A>deferred(read::get).subscribeAsCompletionStage());
+                _ -> Uni.createFrom().<A>deferred(read::get).subscribeAsCompletionStage());
     return () -> {
       try {
         return judge.apply(answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
@@ -82,10 +82,10 @@ final class Answers implements AutoCloseable {
             e.getCause() instanceof CloudException failure
                 ? Complaints.of(question, site, failure, mayRefuse, rightsRemedy)
                 : broken(question, e.getCause()));
-      } catch (TimeoutException e) {
+      } catch (TimeoutException _) {
         return List.of(
             question.inconclusive("Not checked, because the cloud did not answer in time"));
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return List.of(question.inconclusive("The provider is stopping"));
       }

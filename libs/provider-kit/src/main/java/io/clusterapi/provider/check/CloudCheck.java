@@ -22,6 +22,6 @@ public record CloudCheck(
     BiFunction<CheckRequest, ClusterSnapshot, Optional<Inquiry>> inquiries) {
   public CloudCheck(
       CheckRules rules, BiFunction<ClusterSnapshot, SecretValues, CloudReader> reader) {
-    this(rules, reader, (request, snapshot) -> Optional.empty());
+    this(rules, reader, (_, _) -> Optional.empty());
   }
 }

@@ -39,7 +39,7 @@ public final class Absences {
    */
   public synchronized boolean believed(String id) {
     long now = clock.millis();
-    boolean believed = now - since.computeIfAbsent(id, key -> now) >= believedAfter.toMillis();
+    boolean believed = now - since.computeIfAbsent(id, _ -> now) >= believedAfter.toMillis();
     if (believed) {
       since.remove(id);
     }

@@ -69,7 +69,7 @@ public final class AccountGuard {
 
   /** Runs reads for the part's cluster, or fails if the credentials lead to another account. */
   public <T> Uni<T> read(PartTry part, Supplier<Uni<T>> reads) {
-    return operate(part, account -> reads.get());
+    return operate(part, _ -> reads.get());
   }
 
   /**

@@ -114,7 +114,7 @@ final class AccountVerdicts {
   }
 
   private Verdict current(ClusterKey cluster, Account account, String name) {
-    Map<Account, Verdict> accounts = clusters.computeIfAbsent(cluster, key -> new HashMap<>(2));
+    Map<Account, Verdict> accounts = clusters.computeIfAbsent(cluster, _ -> new HashMap<>(2));
     Verdict last = accounts.get(account);
     if (last != null && last.name.equals(name)) {
       return last;

@@ -111,7 +111,7 @@ public final class AccountVerifier {
   Uni<Boolean> search(AccountEvidence evidence, Account account) {
     Uni<Boolean> shown = Uni.createFrom().item(false);
     for (List<PartWatchRequest> ofKind : evidence.witnesses(account)) {
-      PartDriver driver = drivers.get(ofKind.get(0).kind());
+      PartDriver driver = drivers.get(ofKind.getFirst().kind());
       for (int from = 0; from < ofKind.size(); from += driver.batch()) {
         List<PartWatchRequest> batch =
             ofKind.subList(from, Math.min(ofKind.size(), from + driver.batch()));

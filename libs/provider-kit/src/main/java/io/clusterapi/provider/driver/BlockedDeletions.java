@@ -32,7 +32,7 @@ final class BlockedDeletions {
     String key = part.owner().uid() + "/" + part.key() + "/" + part.request().serial();
     long now = clock.millis();
     Finding last =
-        findings.computeIfAbsent(key, absent -> new Finding(now + FIRST_SEARCH.toMillis(), ""));
+        findings.computeIfAbsent(key, _ -> new Finding(now + FIRST_SEARCH.toMillis(), ""));
     Uni<String> text =
         now < last.searchAt()
             ? Uni.createFrom().item(last.text())

@@ -146,7 +146,7 @@ public final class LimitedCalls {
       repeats++;
       return limiter
           .pause(Duration.ofMillis(most / 2 + ThreadLocalRandom.current().nextLong(most / 2 + 1)))
-          .flatMap(waited -> make());
+          .flatMap(_ -> make());
     }
 
     private boolean worthRepeating(Throwable failure) {
@@ -234,7 +234,7 @@ public final class LimitedCalls {
     return AccountPin.check(context, account)
         .onFailure()
         .transform(failure -> neverAbsence(action, failure))
-        .flatMap(permitted -> Traces.get().call(action, call.get()))
+        .flatMap(_ -> Traces.get().call(action, call.get()))
         .onFailure()
         .transform(
             failure -> {

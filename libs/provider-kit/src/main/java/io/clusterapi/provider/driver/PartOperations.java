@@ -126,7 +126,7 @@ public final class PartOperations implements OperationHandler {
                 guard.isPresent() ? guard.get().operate(part, work) : work.apply(Optional.empty()))
         .onTermination()
         .invoke(() -> outcomes.leave(address))
-        .invoke(done -> outcomes.done(address))
+        .invoke(_ -> outcomes.done(address))
         .onFailure()
         .transform(
             failure -> withProgress(classify(failure, part, address), driver, part, address));
@@ -160,7 +160,7 @@ public final class PartOperations implements OperationHandler {
       return failure;
     }
     doubtEarlierTries(part, address);
-    String id = outcomes.idOf(address).filter(known -> !driver.createsInConfigure()).orElse(null);
+    String id = outcomes.idOf(address).filter(_ -> !driver.createsInConfigure()).orElse(null);
     CreationProgress progress = new CreationProgress(id, id != null || outcomes.isDoubted(address));
     return failure.withProgress(Mapper.json().valueToTree(progress).toString());
   }

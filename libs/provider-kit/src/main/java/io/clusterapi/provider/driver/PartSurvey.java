@@ -67,7 +67,7 @@ public final class PartSurvey {
       }
     } catch (CloudException | OperationFailure failure) {
       return Survey.refusal("cannot be taken over: " + failure.getMessage());
-    } catch (TimeoutException silence) {
+    } catch (TimeoutException _) {
       return Survey.refusal(
           "cannot be looked up: the cloud does not answer.\nRun the command again.");
     }

@@ -38,7 +38,7 @@ final class RecentWrites {
     long now = clock.millis();
     Write write =
         last.computeIfAbsent(
-            address, unknown -> new Write(part.clusterKey(), OF_ANOTHER_PROCESS, now));
+            address, _ -> new Write(part.clusterKey(), OF_ANOTHER_PROCESS, now));
     long left = write.at() + Absences.BELIEVED_AFTER.toMillis() - now;
     return write.serial() == request.serial() || left <= 0
         ? Duration.ZERO

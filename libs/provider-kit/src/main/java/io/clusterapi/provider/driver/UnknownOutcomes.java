@@ -61,7 +61,7 @@ final class UnknownOutcomes {
   /** The cloud does not show the part. That ends a doubt whose call a read would show by now. */
   synchronized void notShown(String part) {
     doubtedSince.computeIfPresent(
-        part, (key, since) -> clock.millis() - since >= settle.toMillis() ? null : since);
+        part, (_, since) -> clock.millis() - since >= settle.toMillis() ? null : since);
     clean.putIfAbsent(part, false);
   }
 
@@ -86,7 +86,7 @@ final class UnknownOutcomes {
    */
   synchronized boolean settled(String part) {
     long now = clock.millis();
-    long since = lookedUpSince.computeIfAbsent(part, key -> now);
+    long since = lookedUpSince.computeIfAbsent(part, _ -> now);
     return now - since >= settle.toMillis();
   }
 
@@ -97,7 +97,7 @@ final class UnknownOutcomes {
    */
   synchronized boolean gone(String part) {
     long now = clock.millis();
-    return now - missingSince.computeIfAbsent(part, key -> now)
+    return now - missingSince.computeIfAbsent(part, _ -> now)
         >= Absences.NEVER_MADE_AFTER.toMillis();
   }
 

@@ -32,7 +32,7 @@ public final class ImageReports {
     Map<String, List<ImageUse>> byKey = new TreeMap<>();
     for (ImageUse use : uses) {
       byKey
-          .computeIfAbsent(use.key().orElse(use.query().label()), key -> new ArrayList<>())
+          .computeIfAbsent(use.key().orElse(use.query().label()), _ -> new ArrayList<>())
           .add(use);
     }
     List<Lookup> lookups = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class ImageReports {
             .findFirst();
     Optional<String> loss = uses.stream().flatMap(use -> use.findLoss().stream()).findFirst();
     Optional<String> message = failure.or(() -> loss);
-    ImageUse first = uses.get(0);
+    ImageUse first = uses.getFirst();
     return new Lookup(
         key,
         first.query().pinnable() && first.key().isPresent(),

@@ -8,7 +8,7 @@ import java.util.List;
 public interface ImageSource {
   /** Of a provider that makes no {@link ImageQuery}. */
   ImageSource NONE =
-      query -> Uni.createFrom().failure(new IllegalStateException("the provider lists no images"));
+      _ -> Uni.createFrom().failure(new IllegalStateException("the provider lists no images"));
 
   /**
    * @param key the same in every region and account that searches for the same images

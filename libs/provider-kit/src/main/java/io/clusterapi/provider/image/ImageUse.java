@@ -73,7 +73,7 @@ public record ImageUse(
   /** The name of the pinned image. */
   Optional<String> pinned() {
     return key()
-        .filter(any -> query.pinnable())
+        .filter(_ -> query.pinnable())
         .flatMap(key -> pin.map(found -> found.images().get(key)));
   }
 
@@ -139,7 +139,7 @@ public record ImageUse(
               ("The image %s does not exist, so no instance can be created from it: specify another"
                       + " image in the template")
                   .formatted(query.label()))
-          .filter(any -> found.images().isEmpty());
+          .filter(_ -> found.images().isEmpty());
     }
     if (pinned().isPresent()) {
       return pinned()
@@ -159,7 +159,7 @@ public record ImageUse(
             ("No image matches %s, so no instance can be created: publish one, or specify another"
                     + " image in the template")
                 .formatted(query.label()))
-        .filter(any -> found.images().stream().noneMatch(CloudImage::offered));
+        .filter(_ -> found.images().stream().noneMatch(CloudImage::offered));
   }
 
   /** Names the image of an instance; empty while that is unknown. */

@@ -74,7 +74,7 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
       report(
           object,
           cluster
-              .flatMap(owner -> infrastructure(snapshot))
+              .flatMap(_ -> infrastructure(snapshot))
               .map(found -> build(scope, found))
               .orElseGet(() -> Optional.of(missing(snapshot, false))),
           scope.now());
@@ -127,9 +127,9 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
             FailedCreation.desired(
                 object,
                 graph,
-                known -> desired(scope.memory().asMarked(object), cluster, scope.snapshot())));
+                _ -> desired(scope.memory().asMarked(object), cluster, scope.snapshot())));
     carryOut(plan, scope);
-    FailedCreation.mark(object, FailedCreation.find(object, plan.parts(), part -> true, false));
+    FailedCreation.mark(object, FailedCreation.find(object, plan.parts(), _ -> true, false));
     return plan.problems().stream()
         .findFirst()
         .map(

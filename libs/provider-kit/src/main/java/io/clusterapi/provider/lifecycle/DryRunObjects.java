@@ -78,7 +78,7 @@ public final class DryRunObjects {
             PartOwner.of(object, snapshot.cluster()),
             controller.account(object, cluster, snapshot),
             parts -> controller.desired(object, context, parts),
-            parts ->
+            _ ->
                 controller
                     .refusal(object)
                     .or(() -> controller.refusal(object, cluster, snapshot))

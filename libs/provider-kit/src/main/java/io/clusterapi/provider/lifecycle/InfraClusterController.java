@@ -217,7 +217,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     // The lookups begin afterwards, so that they never delay the cluster.
     TemplateCapacities.Plan capacities =
         capacities(object)
-            .filter(templates -> InfraContract.isClusterProvisioned(object))
+            .filter(_ -> InfraContract.isClusterProvisioned(object))
             .map(templates -> templates.plan(snapshot, machineType(), graph.parts()))
             .orElse(TemplateCapacities.Plan.NOTHING);
     plan.effects(capacities.updates());
@@ -336,7 +336,7 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
     Optional<Refusal> mismatch =
         Optional.ofNullable(findings.applyTo(parts, own).accountRecord().mismatch())
             .or(() -> findMismatchOfMachines(findings, own, snapshot))
-            .filter(why -> RefusedCredentials.find(parts).isEmpty())
+            .filter(_ -> RefusedCredentials.find(parts).isEmpty())
             .flatMap(
                 why ->
                     credentialsCondition()

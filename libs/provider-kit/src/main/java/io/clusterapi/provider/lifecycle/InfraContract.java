@@ -155,7 +155,7 @@ public final class InfraContract {
     if (conditions.isEmpty() || (!refused && stored.isEmpty())) {
       return;
     }
-    Class<?> style = conditions.get(0).getClass();
+    Class<?> style = conditions.getFirst().getClass();
     stored.ifPresent(conditions::remove);
     if (refused) {
       var stall = Stalled.of(INVALID, "The cloud rejects the instance's configuration");

@@ -46,7 +46,7 @@ public final class InfraPublishing {
     return new Published<>(
         type,
         Topics.INFRACLUSTER_DESIRED,
-        (object, meta, acts) ->
+        (_, meta, acts) ->
             InfraClusterDesired.newBuilder()
                 .setMeta(meta)
                 .setActs(acts)

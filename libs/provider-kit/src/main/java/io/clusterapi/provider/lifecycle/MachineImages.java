@@ -52,7 +52,7 @@ final class MachineImages<M extends HasMetadata, C extends HasMetadata> {
     Map<String, String> copy =
         snapshot
             .view(MachineDesired.class, "Machine", context.request().machine())
-            .filter(any -> !isCreated(parts))
+            .filter(_ -> !isCreated(parts))
             .map(owner -> owner.getMeta().getAnnotations())
             .orElse(Map.of());
     Optional<ImagePin> pin = ImagePin.inForce(ImageReporter.annotationsOfCluster(snapshot), copy);
@@ -98,10 +98,10 @@ final class MachineImages<M extends HasMetadata, C extends HasMetadata> {
     return snapshot.groups(alike).entrySet().stream()
         .flatMap(
             group -> {
-              M machine = group.getValue().get(0);
+              M machine = group.getValue().getFirst();
               Parts parts = snapshot.memory(machine, Parts.class).orElse(Parts.NONE);
               return HostRequest.of(machine, snapshot)
-                  .filter(any -> Marks.hasFinalizer(machine, controller.finalizer()))
+                  .filter(_ -> Marks.hasFinalizer(machine, controller.finalizer()))
                   .map(
                       request ->
                           new HostContext<>(cluster, clusterParts, request, snapshot.cluster()))

@@ -19,7 +19,7 @@ record PoolCreation<P extends HasMetadata, C extends HasMetadata>(InfraPoolContr
             ? Optional.empty()
             : pools.nameInCloud(object, snapshot);
     return name.stream()
-        .flatMap(any -> snapshot.all(pools.type()).stream())
+        .flatMap(_ -> snapshot.all(pools.type()).stream())
         .filter(
             other ->
                 Marks.hasFinalizer(other, pools.finalizer())

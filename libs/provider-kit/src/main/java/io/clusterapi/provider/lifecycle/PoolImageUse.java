@@ -95,7 +95,7 @@ record PoolImageUse(ImageUse use, PoolImages shown) {
     Optional<String> wanted = use.choose().findId();
     boolean follows = wanted.isPresent() && wanted.equals(shown.launch());
     return use.pin()
-        .filter(any -> use.query().pinnable())
+        .filter(_ -> use.query().pinnable())
         .map(pin -> new BootedImage.Pool(follows ? pin.since() : Instant.EPOCH));
   }
 }

@@ -21,7 +21,7 @@ record PoolRemoval<P extends HasMetadata, C extends HasMetadata>(InfraPoolContro
             .filter(
                 request -> !request.getDiscarded() && Marks.hasFinalizer(object, pools.finalizer()))
             .filter(
-                any ->
+                _ ->
                     pools.isIndispensable(object, scope.memory(), scope.snapshot())
                         || DeletionProtection.findHold(object, scope.snapshot()).isPresent())
             .map(request -> InfraPoolController.OWNER + " " + request.getMeta().getName());

@@ -179,7 +179,7 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
     return namespace
         .filter(meta -> meta.getCreatedAt().isAfter(left.leftAt()))
         .map(
-            meta ->
+            _ ->
                 ("A removed %s left cloud resources behind."
                         + " This object does not adopt them, because Namespace %s has since been recreated and may"
                         + " have a different owner. Either choose another name for the cluster, or %s")

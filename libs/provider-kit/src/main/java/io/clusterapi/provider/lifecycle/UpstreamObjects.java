@@ -117,6 +117,6 @@ public final class UpstreamObjects {
         controller.account(object, cluster, snapshot),
         providerId,
         parts -> controller.desired(object, context, parts, snapshot),
-        parts -> controller.refusal(object).map(Diagnosis::message));
+        _ -> controller.refusal(object).map(Diagnosis::message));
   }
 }

@@ -84,7 +84,7 @@ public final class CallSlots {
           .values()
           .removeIf(load -> now - load.usedAt > FORGOTTEN_AFTER.toMillis() && load.gate.isIdle());
     }
-    Load load = accounts.computeIfAbsent(account, absent -> new Load());
+    Load load = accounts.computeIfAbsent(account, _ -> new Load());
     load.usedAt = now;
     return load;
   }

@@ -137,7 +137,7 @@ public final class RateLimiter {
     }
     pause(Duration.ofSeconds(lacking).dividedBy(callClass.perSecond() * UNITS))
         .subscribe()
-        .with(waited -> awaitSpare(account, callClass, done), done::fail);
+        .with(_ -> awaitSpare(account, callClass, done), done::fail);
   }
 
   /** Completes when a call for work may be made. */
@@ -147,14 +147,14 @@ public final class RateLimiter {
         .deferred(
             () ->
                 closed(key)
-                    .map(wait -> pause(wait).flatMap(waited -> acquire(account, callClass)))
+                    .map(wait -> pause(wait).flatMap(_ -> acquire(account, callClass)))
                     .orElseGet(
                         () ->
                             token(key)
                                 .flatMap(
                                     // Calls that were already queued wait for the named time too.
                                     // Otherwise a queue of a hundred would go on calling.
-                                    had ->
+                                    _ ->
                                         closed(key).isPresent()
                                             ? acquire(account, callClass)
                                             : permission.get())));
@@ -236,7 +236,7 @@ public final class RateLimiter {
         .context(
             context ->
                 gates
-                    .computeIfAbsent(key, absent -> new Gate(1))
+                    .computeIfAbsent(key, _ -> new Gate(1))
                     .pass(
                         Rank.find(context).orElse(Rank.COMMON),
                         Uni.createFrom().deferred(() -> consume(key))));
@@ -257,7 +257,7 @@ public final class RateLimiter {
 
   /** Whether the bucket has not filled up since the cloud throttled. */
   private boolean isRecovering(Key key) {
-    return buckets.computeIfPresent(key, (same, bucket) -> isFull(key, bucket) ? null : bucket)
+    return buckets.computeIfPresent(key, (_, bucket) -> isFull(key, bucket) ? null : bucket)
         != null;
   }
 
@@ -267,7 +267,7 @@ public final class RateLimiter {
     }
     return buckets.computeIfAbsent(
         key,
-        absent ->
+        _ ->
             Bucket.builder()
                 .withCustomTimePrecision(new BucketTime(clock))
                 .addLimit(

@@ -71,7 +71,7 @@ public final class ManagedPublishing {
     String source =
         ready && meta.getDeletedAt() == null ? kind.available() : V1Beta1Conditions.READY;
     copy(own, source, "Available").ifPresent(conditions::add);
-    copy(own, source, "Initialized").filter(any -> !ready).ifPresent(conditions::add);
+    copy(own, source, "Initialized").filter(_ -> !ready).ifPresent(conditions::add);
     copy(own, kind.updating(), "RollingOut")
         .filter(updating -> updating.getStatus() == ConditionStatus.TRUE)
         .map(

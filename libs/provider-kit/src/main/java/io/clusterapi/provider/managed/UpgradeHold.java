@@ -44,6 +44,6 @@ final class UpgradeHold {
                         ? Checkpoint.Stage.Replacing
                         : Checkpoint.Stage.Ready,
                     List.of(behind.isPresent()),
-                    since -> false));
+                    _ -> false));
   }
 }

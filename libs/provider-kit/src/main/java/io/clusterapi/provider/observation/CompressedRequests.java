@@ -77,7 +77,7 @@ final class CompressedRequests {
     byte[] sample =
         samples.computeIfAbsent(
             new Role(part.kind(), part.key(), part.phase()),
-            role -> Arrays.copyOf(text, Math.min(text.length, MOST_SAMPLE_BYTES)));
+            _ -> Arrays.copyOf(text, Math.min(text.length, MOST_SAMPLE_BYTES)));
     return new Packed(sample, Compression.compress(text, sample));
   }
 

@@ -46,7 +46,7 @@ final class Group {
   }
 
   Lane lane(Urgency urgency) {
-    return lanes.computeIfAbsent(urgency, absent -> new Lane(this, urgency));
+    return lanes.computeIfAbsent(urgency, _ -> new Lane(this, urgency));
   }
 
   List<Watched> parts() {

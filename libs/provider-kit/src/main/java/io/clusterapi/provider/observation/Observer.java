@@ -61,8 +61,8 @@ public final class Observer implements WatchRequestListener {
   private final Clock clock;
   private final Clock pace;
   private final ObservationSchedule schedule;
-  private BiConsumer<ClusterKey, FailedCall> failedCalls = (cluster, call) -> {};
-  private ReadGuard guard = (account, owners, read) -> read.apply(owners.keySet());
+  private BiConsumer<ClusterKey, FailedCall> failedCalls = (_, _) -> {};
+  private ReadGuard guard = (_, owners, read) -> read.apply(owners.keySet());
   private final Map<Group.Key, Group> groups = new HashMap<>();
   private final Map<String, List<Watched>> byOwner = new HashMap<>();
   private final CompressedRequests requests = new CompressedRequests();
@@ -257,7 +257,7 @@ public final class Observer implements WatchRequestListener {
     Uni.createFrom()
         .deferred(() -> Asked.read(group, batch, guard))
         .onItemOrFailure()
-        .invoke((sightings, failure) -> report(group, batch, notes.calls(failure != null)))
+        .invoke((_, failure) -> report(group, batch, notes.calls(failure != null)))
         .subscribe()
         .with(
             lane.urgency.addTo(notes.context()),

@@ -85,7 +85,7 @@ final class PartChanges {
   private static PartState progressed(PartState part, OperationState operation) {
     return operation
         .result()
-        .filter(result -> part.phase() == PartPhase.INTENDED && operation.problem().isPresent())
+        .filter(_ -> part.phase() == PartPhase.INTENDED && operation.problem().isPresent())
         .map(result -> part.progressed(read(result, CreationProgress.class)))
         .orElse(part);
   }

@@ -140,7 +140,7 @@ public final class PartGraph {
   // ---------------------------------------------------------------- creating
 
   private void advance(PartSpec spec) {
-    PartState part = parts.computeIfAbsent(spec.key(), key -> PartState.absent(spec));
+    PartState part = parts.computeIfAbsent(spec.key(), _ -> PartState.absent(spec));
     if (part.leaving()) {
       return;
     }

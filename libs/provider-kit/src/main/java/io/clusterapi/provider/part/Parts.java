@@ -113,7 +113,7 @@ public record Parts(
   public Parts withDeletionParameter(Set<String> kinds, String field, List<String> value) {
     Map<String, PartState> states = new TreeMap<>(parts);
     states.replaceAll(
-        (key, part) -> {
+        (_, part) -> {
           if (!kinds.contains(part.kind()) || !part.exists() || part.adopted()) {
             return part;
           }
@@ -129,7 +129,7 @@ public record Parts(
   /** The same parts, each of which is applied once more. */
   public Parts unconfirmed() {
     Map<String, PartState> states = new TreeMap<>(parts);
-    states.replaceAll((key, part) -> part.ready() && !part.adopted() ? part.unconfirmed() : part);
+    states.replaceAll((_, part) -> part.ready() && !part.adopted() ? part.unconfirmed() : part);
     return with(states);
   }
 
@@ -195,7 +195,7 @@ public record Parts(
   public Optional<String> findParameter(String key, String field) {
     return part(key)
         .filter(part -> part.exists() && !part.parameters().isEmpty())
-        .map(part -> texts(part.parameters(), field).get(0))
+        .map(part -> texts(part.parameters(), field).getFirst())
         .filter(value -> !value.isEmpty());
   }
 

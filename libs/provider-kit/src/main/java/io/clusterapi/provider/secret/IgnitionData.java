@@ -23,7 +23,7 @@ public final class IgnitionData {
     try {
       return Optional.of(Mapper.json().readTree(data).at("/ignition/version").asText())
           .filter(version -> version.matches("[0-9]\\.[0-9]{1,2}\\.[0-9](-experimental)?"));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -132,7 +132,7 @@ public abstract class SecretDriver implements PartDriver {
     PartOwner owner = attempt.owner();
     Map<String, String> data = new TreeMap<>(contents.values());
     data.replaceAll(
-        (key, text) -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
+        (_, text) -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
     return before
         .map(SecretBuilder::new)
         .orElseGet(() -> new SecretBuilder().withType(TYPE))

@@ -110,7 +110,7 @@ public final class SecretValues {
   private static void put(Map<String, byte[]> values, String key, String text) {
     try {
       values.put(key, Base64.getDecoder().decode(text));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // The value is not base64. It counts as missing, and no message shows it, since it may be the
       // plain secret.
       values.remove(key);

@@ -122,13 +122,13 @@ public final class DeletionSurvey {
                       .formatted(TIME_LIMIT.toSeconds()));
               return Uni.createFrom().voidItem();
             })
-        .map(done -> assemble(Map.copyOf(answers)));
+        .map(_ -> assemble(Map.copyOf(answers)));
   }
 
   private Uni<Void> askAll(List<Item> ofAccount) {
     return noting(
         guard.read(
-            attempt(ofAccount.get(0)),
+            attempt(ofAccount.getFirst()),
             () ->
                 Multi.createFrom()
                     .iterable(ofAccount)

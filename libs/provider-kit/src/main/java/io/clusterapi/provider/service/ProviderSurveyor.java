@@ -69,7 +69,7 @@ public final class ProviderSurveyor implements Surveyor {
         .verifier(service)
         .findMismatch(snapshot, account)
         .filter(
-            why ->
+            _ ->
                 drivers.hostInventory().list(account).stream()
                     .noneMatch(host -> host.cluster().name().equals(snapshot.cluster())));
   }

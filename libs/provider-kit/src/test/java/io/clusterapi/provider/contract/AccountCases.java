@@ -85,7 +85,7 @@ public final class AccountCases {
 
   void storedByAnEarlierRelease() {
     run.during(Duration.ofMinutes(1));
-    rewriteRecords(record -> null);
+    rewriteRecords(_ -> null);
     replaceAWorker();
     assertThat(stored().filter(parts -> !parts.empty()).map(parts -> parts.accountRecord().name()))
         .doesNotContainNull();

@@ -30,13 +30,13 @@ final class CallCases {
     faults.replace(
         List.of(
             new Fault("*", Fault.Kind.ERROR, null, 0, null, 0, 504, "GatewayTimeout", null, null)));
-    IntSupplier calls = () -> faults.list().get(0).hits();
+    IntSupplier calls = () -> faults.list().getFirst().hits();
 
     Multi.createFrom()
         .range(0, BURST)
         .onItem()
         .transformToUniAndMerge(
-            any -> driver.observe(watch.account(), List.of(watch)).onFailure().recoverWithNull())
+            _ -> driver.observe(watch.account(), List.of(watch)).onFailure().recoverWithNull())
         .collect()
         .last()
         .await()

@@ -103,7 +103,7 @@ public abstract class CheckContract<F extends ProviderFixture> extends OnSimulat
   /** The check that precedes the deletion of a control-plane Machine. It needs no quota. */
   protected final List<Finding> checkSuccessor(List<HasMetadata> declared) {
     CheckRequest request = request(declared, List.of());
-    MachineGroup like = request.groups().get(0);
+    MachineGroup like = request.groups().getFirst();
     MachineGroup plane =
         new MachineGroup(
             "KubeadmControlPlane",

@@ -46,7 +46,7 @@ final class Declaring {
     this.service = service;
     this.snapshot = snapshot;
     this.secrets = secrets;
-    this.infrastructureType = service.controllers().get(0).type();
+    this.infrastructureType = service.controllers().getFirst().type();
   }
 
   /** The infrastructure cluster and the managed control plane, as far as they exist. */
@@ -79,7 +79,7 @@ final class Declaring {
 
   /** A managed control plane, if one was declared, has the place of the infrastructure cluster. */
   Class<? extends HasMetadata> clusterType() {
-    return controlPlaneType != null ? controlPlaneType : service.controllers().get(0).type();
+    return controlPlaneType != null ? controlPlaneType : service.controllers().getFirst().type();
   }
 
   Class<? extends HasMetadata> machineType() {

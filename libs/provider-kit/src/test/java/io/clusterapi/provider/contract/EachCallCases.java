@@ -76,7 +76,7 @@ final class EachCallCases {
         run -> {
           for (Stage stage : stages) {
             Optional<Trouble> trouble =
-                Optional.of(run).filter(any -> stage.equals(chosen)).map(begin);
+                Optional.of(run).filter(_ -> stage.equals(chosen)).map(begin);
             stage.play(run);
             trouble.ifPresent(Trouble::hasStruck);
             trouble.ifPresent(Trouble::over);

@@ -33,75 +33,75 @@ import org.junit.jupiter.api.DynamicTest;
 public enum Family {
   LIFE(
       "create, observe, scale and delete",
-      (cases, lives) -> lives.life(),
+      (_, lives) -> lives.life(),
       REMOVES_NOTHING,
       KEEPS_NO_FINALIZER),
-  RESTARTS("restarts at every step", (cases, lives) -> lives.restarts(), FORGETS_ITS_PARTS),
+  RESTARTS("restarts at every step", (_, lives) -> lives.restarts(), FORGETS_ITS_PARTS),
   FAILURE_DOMAINS(
-      "failure domains", (cases, lives) -> lives.failureDomains(), IGNORES_FAILURE_DOMAINS),
-  LOST_PARTS("deleted behind its back", (cases, lives) -> lives.lostParts(), SEES_NOTHING),
+      "failure domains", (_, lives) -> lives.failureDomains(), IGNORES_FAILURE_DOMAINS),
+  LOST_PARTS("deleted behind its back", (_, lives) -> lives.lostParts(), SEES_NOTHING),
   FOREIGN(
       "others of the same name are not touched",
-      (cases, lives) -> lives.namesakes(),
+      (_, lives) -> lives.namesakes(),
       IDENTIFIES_BY_NAME),
-  DRIFT("drift", (cases, lives) -> lives.drifts(), SEES_NOTHING, CONFIGURES_NOTHING_LATER),
+  DRIFT("drift", (_, lives) -> lives.drifts(), SEES_NOTHING, CONFIGURES_NOTHING_LATER),
   CREDENTIALS(
       "credentials missing or gone",
-      (cases, lives) -> lives.credentials(),
+      (_, lives) -> lives.credentials(),
       TAKES_REFUSAL_FOR_GONE,
       GIVES_UP),
-  LOST_ANSWERS("lost answers", (cases, lives) -> cases.lostAnswers(), FINDS_NOTHING, GIVES_UP),
+  LOST_ANSWERS("lost answers", (cases, _) -> cases.lostAnswers(), FINDS_NOTHING, GIVES_UP),
   LOST_ANSWERS_AND_STALE_READS(
       "lost answers with stale reads",
-      (cases, lives) -> cases.lostAnswersWithStaleReads(),
+      (cases, _) -> cases.lostAnswersWithStaleReads(),
       NO_STABLE_TOKEN,
       TRUSTS_SILENCE,
       GIVES_UP),
   KILLED(
       "killed during a call",
-      (cases, lives) -> cases.killed(),
+      (cases, _) -> cases.killed(),
       FINDS_NOTHING,
       FORGETS_WHAT_IT_BEGAN),
   KILLED_AND_STALE_READS(
       "killed during a call, with stale reads",
-      (cases, lives) -> cases.killedWithStaleReads(),
+      (cases, _) -> cases.killedWithStaleReads(),
       TRUSTS_SILENCE,
       GIVES_UP),
-  REFUSED_CALLS("server errors, then throttling", (cases, lives) -> cases.refusedCalls(), GIVES_UP),
-  THROTTLED("throttling that lasts", (cases, lives) -> cases.throttled(), IGNORES_THROTTLING),
-  STALE_READS("stale reads", (cases, lives) -> cases.staleReads(), BELIEVES_ABSENCE),
+  REFUSED_CALLS("server errors, then throttling", (cases, _) -> cases.refusedCalls(), GIVES_UP),
+  THROTTLED("throttling that lasts", (cases, _) -> cases.throttled(), IGNORES_THROTTLING),
+  STALE_READS("stale reads", (cases, _) -> cases.staleReads(), BELIEVES_ABSENCE),
   STALE_READS_WHEN_READY(
       "stale reads of what is ready",
-      (cases, lives) -> cases.staleReadsWhenReady(),
+      (cases, _) -> cases.staleReadsWhenReady(),
       BELIEVES_ABSENCE),
   DELETED_WHILE_UNANSWERED(
       "deleted while a call is unanswered",
-      (cases, lives) -> cases.deletedWhileUnanswered(),
+      (cases, _) -> cases.deletedWhileUnanswered(),
       SWEEPS_NOTHING,
       BELIEVES_THE_FIRST_LOOK),
   KILLED_AND_DELETED(
       "killed during a call and deleted",
-      (cases, lives) -> cases.killedAndDeleted(),
+      (cases, _) -> cases.killedAndDeleted(),
       ACTS_BEFORE_COMMIT),
   DELETED_WHILE_REFUSED(
       "deleted while it cannot be made",
-      (cases, lives) -> cases.deletedWhileRefused(),
+      (cases, _) -> cases.deletedWhileRefused(),
       DELETES_LAST),
   DELETED_AT_EACH_STEP(
       "deleted at each step",
-      (cases, lives) -> cases.deletedAtEachStep(),
+      (cases, _) -> cases.deletedAtEachStep(),
       KEEPS_NO_FINALIZER,
       REMOVES_NOTHING),
   TROUBLED_REMOVALS(
       "trouble during the removal",
-      (cases, lives) -> cases.troubledRemovals(),
+      (cases, _) -> cases.troubledRemovals(),
       TAKES_REFUSAL_FOR_GONE,
       GIVES_UP),
   EACH_CALL(
       "a kill, a lost answer and a conflict at each call",
-      (cases, lives) -> cases.eachCall(),
+      (cases, _) -> cases.eachCall(),
       GIVES_UP),
-  QUOTAS("a quota is reached half-way", (cases, lives) -> cases.quotas(), GIVES_UP);
+  QUOTAS("a quota is reached half-way", (cases, _) -> cases.quotas(), GIVES_UP);
 
   private final String title;
   private final BiFunction<ContractCases, LifeCases, List<DynamicTest>> cases;

@@ -113,7 +113,7 @@ record FieldEdit(String field, String verb, ObjectNode before, JsonPointer place
       texts.add(text.substring(0, number.start()) + next + text.substring(number.end()));
     }
     if (texts.size() > 1) {
-      texts.add(0, texts.remove(1));
+      texts.addFirst(texts.remove(1));
     }
     texts.add(text + "b");
     return texts.stream().map(TextNode::valueOf);

@@ -61,7 +61,7 @@ final class FieldsPage {
             .filter(cell -> !cell.isEmpty())
             .toList();
     String value = cells.size() == 3 ? bare(cells.get(1)) : null;
-    String message = cells.get(cells.size() - 1);
+    String message = cells.getLast();
     return paths(bare(cells.get(0))).map(path -> new Line(path, value, message)).toList();
   }
 

@@ -112,7 +112,7 @@ public abstract class ImageContract<F extends ProviderFixture> extends OnSimulat
     assertThat(lookup.repair()).isEqualTo(Presence.Exists);
     assertThat(lookup.images()).singleElement().matches(ImageReport.Image::inUse);
     assertThat(BootedImage.byId(run.machineObject("w-0").getMetadata().getAnnotations()).values())
-        .containsExactly(new BootedImage(found.key(), lookup.images().get(0).name()));
+        .containsExactly(new BootedImage(found.key(), lookup.images().getFirst().name()));
 
     assertThat(list(absent()).images()).isEmpty();
     faults(fault("*", Fault.Kind.ERROR, 1, 0));

@@ -100,10 +100,10 @@ public abstract class InventoryContract<F extends ProviderFixture> extends OnSim
     // Lists lag. The provider never hears of the Nodes, so it leaves the bootstrap data.
     run.during(Duration.ofMinutes(1));
     CloudAccount account =
-        run.survey(surveyor -> surveyor.compare(run.snapshot(), false)).accounts().get(0);
+        run.survey(surveyor -> surveyor.compare(run.snapshot(), false)).accounts().getFirst();
     List<Marked> listed =
         run.survey(
-            any ->
+            _ ->
                 inventory(run.surroundings())
                     .list(new Account(account.scope(), account.identity())));
     List<YoungerHost> hosts = names.stream().map(name -> describe(run, name, listed)).toList();
@@ -143,7 +143,7 @@ public abstract class InventoryContract<F extends ProviderFixture> extends OnSim
             Set.of(),
             Map.of(),
             List.of());
-    return run.survey(any -> adopter.examine(adoption, run.snapshot()));
+    return run.survey(_ -> adopter.examine(adoption, run.snapshot()));
   }
 
   protected final void store(ProviderRun run, List<YoungerHost> hosts) {

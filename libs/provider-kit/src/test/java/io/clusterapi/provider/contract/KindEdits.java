@@ -172,7 +172,7 @@ final class KindEdits {
   }
 
   private void fault(FieldEdit edit, String text) {
-    faults.computeIfAbsent(edit.field(), field -> new TreeSet<>()).add(edit.verb() + ": " + text);
+    faults.computeIfAbsent(edit.field(), _ -> new TreeSet<>()).add(edit.verb() + ": " + text);
   }
 
   /** A template has no resources. Each new object is a copy of its present state. */
@@ -221,7 +221,7 @@ final class KindEdits {
     try {
       return Optional.of(
           Admission.admit(kind, object, Optional.empty(), FieldValidation.STRICT).object());
-    } catch (AdmissionRefused refused) {
+    } catch (AdmissionRefused _) {
       return Optional.empty();
     }
   }

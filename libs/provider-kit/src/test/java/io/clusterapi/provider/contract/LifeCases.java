@@ -46,7 +46,7 @@ final class LifeCases {
   List<DynamicTest> failureDomains() {
     return fixture.overFailureDomains().stream()
         .map(
-            ignored ->
+            _ ->
                 DynamicTest.dynamicTest(
                     "machines run in the failure domains they were asked for",
                     () -> spreads(cases.run(fixture.overFailureDomains().orElseThrow()))))

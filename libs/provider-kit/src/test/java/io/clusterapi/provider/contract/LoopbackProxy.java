@@ -66,7 +66,7 @@ public final class LoopbackProxy implements AutoCloseable {
     vertx
         .createNetClient()
         .connect(target, "127.0.0.1")
-        .onFailure(failure -> client.close())
+        .onFailure(_ -> client.close())
         .onSuccess(
             cloud -> {
               if (head.startsWith("CONNECT ")) {

@@ -56,7 +56,7 @@ public abstract class OptionalFieldsContract {
   protected OptionalFieldsContract(ProviderService<?, ?, ?> service, List<HasMetadata> declared) {
     this.declared = declared;
     this.cluster = new PlannedCluster(service, declared, this::attributes);
-    String model = service.controllers().get(0).type().getPackageName();
+    String model = service.controllers().getFirst().type().getPackageName();
     this.guide = FieldsPage.of(model.substring(model.lastIndexOf('.') + 1));
     this.kinds =
         Kinds.all().stream()
@@ -113,7 +113,7 @@ public abstract class OptionalFieldsContract {
 
   @TestFactory
   Stream<DynamicTest> planWithoutEachOptionalField() {
-    return sample(kind -> true).stream()
+    return sample(_ -> true).stream()
         .map(kind -> DynamicTest.dynamicTest(kind.kind(), () -> leaveOutEachField(kind)));
   }
 

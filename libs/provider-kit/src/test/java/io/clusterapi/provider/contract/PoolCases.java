@@ -83,7 +83,7 @@ abstract class PoolCases<F extends PoolFixture> extends OnSimulator<F> {
         },
         () -> pool.scale(3),
         () -> {
-          pool.release(pool.ids().get(0));
+          pool.release(pool.ids().getFirst());
           pool.untilRunning(3);
         },
         () -> {
@@ -106,7 +106,7 @@ abstract class PoolCases<F extends PoolFixture> extends OnSimulator<F> {
     assertThat(pool.outdated()).isEmpty();
     pool.change(request -> request.setCapacity(3));
     pool.untilRunning(3);
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
     pool.untilRunning(3);
     pool.change(request -> request.setCapacity(2));
     pool.untilRunning(2);

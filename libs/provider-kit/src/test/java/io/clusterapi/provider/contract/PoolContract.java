@@ -83,7 +83,7 @@ public abstract class PoolContract<F extends PoolFixture> extends PoolCases<F> {
     HasMetadata object = run.object(fixture.declarePool("restored").getClass(), "restored");
     Parts backup = run.snapshot().memory(object, Parts.class).orElseThrow();
 
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
     pool.change(request -> request.setCapacity(3));
     pool.untilRunning(3);
     run.during(Duration.ofMinutes(1));

@@ -53,7 +53,7 @@ final class PoolHosts implements Hosts {
   @Override
   public void provision(String name, boolean controlPlane, String failureDomain) {
     machines.computeIfAbsent(
-        name, key -> start(fixture.declarePool(run.snapshot().cluster(), name)));
+        name, _ -> start(fixture.declarePool(run.snapshot().cluster(), name)));
   }
 
   @Override

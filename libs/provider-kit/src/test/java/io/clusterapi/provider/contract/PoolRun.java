@@ -35,7 +35,7 @@ public final class PoolRun {
     this.others = run.surroundings().judge().left().size();
     this.request = request(pool);
     run.snapshot().add(pool);
-    change(unchanged -> {});
+    change(_ -> {});
   }
 
   static PoolInstancesDesired.Builder request(HasMetadata pool) {

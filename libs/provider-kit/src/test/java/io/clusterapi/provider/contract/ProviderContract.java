@@ -174,7 +174,7 @@ public abstract class ProviderContract {
   /** A further fixture of a provider gets its credentials as the first does. */
   private List<DynamicTest> forEachLogin(Consumer<LoginCases> act) {
     return fixture.logins().stream()
-        .filter(login -> turns == 1)
+        .filter(_ -> turns == 1)
         .map(
             login ->
                 DynamicTest.dynamicTest(

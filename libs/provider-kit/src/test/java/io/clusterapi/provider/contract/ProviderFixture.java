@@ -80,7 +80,7 @@ public interface ProviderFixture extends AutoCloseable {
   default List<HasMetadata> neighbor() {
     List<HasMetadata> objects = declared();
     objects.stream()
-        .filter(service().controllers().get(0).type()::isInstance)
+        .filter(service().controllers().getFirst().type()::isInstance)
         .forEach(cluster -> cluster.getMetadata().setName(NEIGHBOR));
     return objects;
   }
@@ -168,7 +168,7 @@ public interface ProviderFixture extends AutoCloseable {
 
   /** The Kubernetes of the simulated machines. Most providers need none. */
   default Simulator.KubernetesFactory kubernetes() {
-    return (vertx, data, endpoints, machines, ledger, clock) -> new IdleKubeadm();
+    return (_, _, _, _, _, _) -> new IdleKubeadm();
   }
 
   /** Adds the credentials to the cloud or the Secret, or removes them. */

@@ -72,8 +72,8 @@ final class ProviderProcess {
     guard =
         new AccountGuard(
             partDrivers().verifier(snapshot.service),
-            key -> Uni.createFrom().item(snapshot),
-            (key, findings) -> snapshot.notice(AccountFindings.KEY, findings),
+            _ -> Uni.createFrom().item(snapshot),
+            (_, findings) -> snapshot.notice(AccountFindings.KEY, findings),
             time.clock());
     handler =
         new PartOperations(
@@ -86,7 +86,7 @@ final class ProviderProcess {
     observer =
         new Observer(
             drivers,
-            (key, observation, sighting) -> snapshot.notice(observation, sighting),
+            (_, observation, sighting) -> snapshot.notice(observation, sighting),
             time,
             time.clock(),
             new ObservationSchedule(
@@ -175,7 +175,7 @@ final class ProviderProcess {
   }
 
   private PartDrivers partDrivers() {
-    return new PartDrivers(intact, inheritance, account -> List.of(), accounts);
+    return new PartDrivers(intact, inheritance, _ -> List.of(), accounts);
   }
 
   /** The intact driver of a kind. */

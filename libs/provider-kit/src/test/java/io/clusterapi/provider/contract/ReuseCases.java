@@ -213,9 +213,9 @@ public final class ReuseCases {
             .await()
             .atMost(PATIENCE);
         return;
-      } catch (CloudException rejected) {
+      } catch (CloudException _) {
         return;
-      } catch (OperationFailure again) {
+      } catch (OperationFailure _) {
         next.time.advance(Absences.NEVER_MADE_AFTER);
       }
     }

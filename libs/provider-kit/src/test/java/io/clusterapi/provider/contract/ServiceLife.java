@@ -115,7 +115,7 @@ public final class ServiceLife {
     publish(commands(), Kinds.of(machineType).kind(), provision());
     await().until(() -> is(machineType, "cp-0", ready));
     assertThat(live(host)).isEqualTo(1);
-    ObjectNode machine = all(machineType).get(0).object();
+    ObjectNode machine = all(machineType).getFirst().object();
     assertThat(machine.at("/spec/providerID").asText()).matches(providerId);
   }
 
@@ -148,14 +148,14 @@ public final class ServiceLife {
    * Pauses the only object of a type, removes it in spite of its finalizer, and returns a backup.
    */
   private ObjectNode removeByForce(Class<? extends HasMetadata> type) {
-    StoredResource stored = all(type).get(0);
+    StoredResource stored = all(type).getFirst();
     ObjectNode backup =
         Mapper.toTree(RedeclarationCases.restored(Mapper.fromTree(stored.object(), type)));
     await()
         .ignoreExceptionsInstanceOf(ResourceStore.Conflict.class)
         .until(
             () -> {
-              StoredResource now = all(type).get(0);
+              StoredResource now = all(type).getFirst();
               ObjectNode next = now.object().deepCopy();
               ObjectNode metadata = next.withObjectProperty("metadata");
               metadata.remove("finalizers");

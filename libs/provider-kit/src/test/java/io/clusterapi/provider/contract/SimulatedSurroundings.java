@@ -60,7 +60,7 @@ public abstract class SimulatedSurroundings implements QuarkusTestResourceLifecy
       simulator =
           Simulator.start(
               SimulatorSettings.in(Files.createTempDirectory("capi-provider-test")),
-              (vertx, data, endpoints, machines, ledger, clock) -> new IdleKubeadm());
+              (_, _, _, _, _, _) -> new IdleKubeadm());
       secrets = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -154,7 +154,7 @@ final class Trouble {
 
   /** How often the first fault has occurred. */
   int hits() {
-    return faults.list().get(0).hits();
+    return faults.list().getFirst().hits();
   }
 
   void hasStruck() {

@@ -35,7 +35,7 @@ class LimitedCallsTest {
   private long now;
   private final LimitedCalls calls =
       new LimitedCalls(
-          limiter, Optional.empty(), (action, failure) -> (CloudException) failure, () -> now);
+          limiter, Optional.empty(), (_, failure) -> (CloudException) failure, () -> now);
 
   /** The cloud's answers in order; after them it answers {@code done}. */
   private final Deque<CloudException> answers = new ArrayDeque<>();

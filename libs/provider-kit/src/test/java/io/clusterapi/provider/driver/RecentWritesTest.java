@@ -33,7 +33,7 @@ class RecentWritesTest {
   @Test
   void aPartFromAnotherProcessWaitsOnce() {
     writes.tried("rules", attempt(Verb.ENSURE, 1));
-    writes.forget(cluster -> true);
+    writes.forget(_ -> true);
     time.advance(Duration.ofHours(1));
     assertThat(writes.untilShown("rules", attempt(Verb.UPDATE, 3))).hasSeconds(6);
     time.advance(Duration.ofSeconds(6));

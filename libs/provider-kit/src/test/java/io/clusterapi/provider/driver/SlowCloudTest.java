@@ -58,7 +58,7 @@ class SlowCloudTest {
   void pausesGrowUntilTheCloudAnswers() {
     assertThat(Stream.generate(this::timeOut).limit(4)).containsExactly(30L, 60L, 120L, 120L);
     call(ACCOUNT);
-    sent.remove(0).complete("done");
+    sent.removeFirst().complete("done");
     assertThat(timeOut()).isEqualTo(30);
   }
 
@@ -71,13 +71,13 @@ class SlowCloudTest {
     call(ACCOUNT);
 
     assertThat(sent).hasSize(3);
-    assertThat(failures.get(0).asFailure().retryAfter()).contains(Duration.ofSeconds(30));
+    assertThat(failures.getFirst().asFailure().retryAfter()).contains(Duration.ofSeconds(30));
   }
 
   @Test
   void aServerThatWasNotReachedNeedsNoPause() {
     call(ACCOUNT);
-    sent.get(0).fail(new ConnectTimeoutException());
+    sent.getFirst().fail(new ConnectTimeoutException());
     call(ACCOUNT);
 
     assertThat(sent).hasSize(2);
@@ -87,10 +87,10 @@ class SlowCloudTest {
   private long timeOut() {
     call(ACCOUNT);
     call(ACCOUNT);
-    sent.remove(0).fail(new TimeoutException());
-    sent.remove(0).fail(new TimeoutException());
+    sent.removeFirst().fail(new TimeoutException());
+    sent.removeFirst().fail(new TimeoutException());
     call(ACCOUNT);
-    Duration pause = failures.get(failures.size() - 1).retryAfter().orElseThrow();
+    Duration pause = failures.getLast().retryAfter().orElseThrow();
     time.advance(pause);
     return pause.toSeconds();
   }
@@ -99,6 +99,6 @@ class SlowCloudTest {
     calls
         .call(account, CALLS, "Ask", () -> Uni.createFrom().<String>emitter(sent::add))
         .subscribe()
-        .with(done -> {}, failure -> failures.add(((CloudException) failure).failure()));
+        .with(_ -> {}, failure -> failures.add(((CloudException) failure).failure()));
   }
 }

@@ -27,7 +27,7 @@ class ImageCatalogTest {
   private final ImageCatalog catalog =
       new ImageCatalog(
           this::list,
-          (cluster, key, listing) -> heard.put(cluster.cluster(), (ImageListing) listing),
+          (cluster, _, listing) -> heard.put(cluster.cluster(), (ImageListing) listing),
           time,
           time.clock());
 

@@ -107,7 +107,7 @@ class ImageReportsTest {
             .mapToObj(i -> use(listing(50, 1), i, Map.of("key", "image5")))
             .toList();
 
-    assertThat(ImageReports.of(uses, NONE).lookups().get(0).images())
+    assertThat(ImageReports.of(uses, NONE).lookups().getFirst().images())
         .hasSize(20)
         .map(Image::name)
         .startsWith("image50")

@@ -47,7 +47,7 @@ class AdoptionControllerTest {
     List<Effect> effects =
         new Adoption<>(AWSCluster.class, AWSMachineTemplate.class, AWSMachine.class).plan(snapshot);
 
-    assertThat(((Effect.Update) effects.get(0)).resource().getMetadata().getOwnerReferences())
+    assertThat(((Effect.Update) effects.getFirst()).resource().getMetadata().getOwnerReferences())
         .extracting(owner -> Boolean.TRUE.equals(owner.getController()))
         .containsExactly(topology);
   }

@@ -35,6 +35,6 @@ class V1Beta1ConditionsTest {
   }
 
   private V1Beta1Condition ready() {
-    return conditions.summarize(ALL, STEPS).list().get(0);
+    return conditions.summarize(ALL, STEPS).list().getFirst();
   }
 }

@@ -24,7 +24,7 @@ class NamedTimeTest {
   void queuedCallsWaitForTheNamedTimeToo() {
     assertThat(acquire(account, CALLS)).isCompleted();
     List<CompletableFuture<Void>> waiting =
-        IntStream.range(0, 4).mapToObj(i -> acquire(account, CALLS)).toList();
+        IntStream.range(0, 4).mapToObj(_ -> acquire(account, CALLS)).toList();
 
     limiter.throttled(account, CALLS, Optional.of(RETRY_AFTER));
 

@@ -94,13 +94,13 @@ class RateLimiterTest {
       limiter
           .acquire(account(), calls)
           .subscribe()
-          .with(contextOf("storm", i), permitted -> made.incrementAndGet());
+          .with(contextOf("storm", i), _ -> made.incrementAndGet());
     }
     CompletableFuture<Integer> before = new CompletableFuture<>();
     limiter
         .acquire(account(), calls)
         .subscribe()
-        .with(contextOf("other", 1_000), permitted -> before.complete(made.get()));
+        .with(contextOf("other", 1_000), _ -> before.complete(made.get()));
     int earlier = made.get();
 
     allWait.complete(null);

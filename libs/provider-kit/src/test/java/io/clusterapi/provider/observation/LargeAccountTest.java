@@ -39,7 +39,7 @@ class LargeAccountTest {
   private final PretendTime time = new PretendTime();
   private final RateLimiter limiter = new RateLimiter(time, time.clock());
   private final LimitedCalls calls =
-      new LimitedCalls(limiter, 64, (action, failure) -> (CloudException) failure);
+      new LimitedCalls(limiter, 64, (_, failure) -> (CloudException) failure);
 
   /** The cluster of each call. */
   private final List<String> asked = new ArrayList<>();
@@ -49,7 +49,7 @@ class LargeAccountTest {
   private final Observer observer =
       new Observer(
           List.of(new Targets()),
-          (cluster, key, sighting) -> heard.put(cluster.cluster(), (Sighting) sighting),
+          (cluster, _, sighting) -> heard.put(cluster.cluster(), (Sighting) sighting),
           time,
           time.clock(),
           ObservationSchedule.DEFAULT);
@@ -119,7 +119,7 @@ class LargeAccountTest {
   void aMissingPartIsReadAgainBeforeTheOthersThatAreDue() {
     rest(10_000);
     pass(Duration.ofSeconds(61));
-    String missing = asked.get(0);
+    String missing = asked.getFirst();
     cloud.put(missing, Presence.GONE);
     observer.observeNow("machine-" + missing);
 

@@ -52,7 +52,7 @@ class ObserverTest {
   private final Observer observer =
       new Observer(
           List.of(new Describing()),
-          (snapshot, key, observation) -> observations.put(key, (Sighting) observation),
+          (_, key, observation) -> observations.put(key, (Sighting) observation),
           time,
           time.clock(),
           SCHEDULE);
@@ -76,7 +76,7 @@ class ObserverTest {
     Observer rare =
         new Observer(
             List.of(new Describing()),
-            (snapshot, key, observation) -> observations.put(key, (Sighting) observation),
+            (_, key, observation) -> observations.put(key, (Sighting) observation),
             time,
             time.clock(),
             new ObservationSchedule(day, day, day, day));
@@ -245,7 +245,7 @@ class ObserverTest {
         };
     return new Observer(
         List.of(new Describing()),
-        (snapshot, key, observation) -> observations.put(key, (Sighting) observation),
+        (_, key, observation) -> observations.put(key, (Sighting) observation),
         scheduler,
         wall,
         new SteadyClock(wall),

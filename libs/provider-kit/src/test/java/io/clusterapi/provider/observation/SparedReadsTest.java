@@ -38,7 +38,7 @@ class SparedReadsTest {
   private final Observer observer =
       new Observer(
           List.of(new Driver("host"), new Driver("table"), new Driver("gateway")),
-          (cluster, key, sighting) -> reported.add(((Sighting) sighting).id()),
+          (_, _, sighting) -> reported.add(((Sighting) sighting).id()),
           time,
           time.clock(),
           ObservationSchedule.DEFAULT);

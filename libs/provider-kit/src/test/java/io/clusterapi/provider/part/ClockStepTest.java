@@ -89,7 +89,7 @@ class ClockStepTest {
                 ACCOUNT,
                 remembered,
                 operation.stream().toList(),
-                key -> sighting,
+                _ -> sighting,
                 AccountFindings.NONE,
                 now));
     PartPlan plan =

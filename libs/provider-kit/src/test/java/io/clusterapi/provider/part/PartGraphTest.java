@@ -114,7 +114,7 @@ class PartGraphTest {
             .plan(desired);
     OperationState retrying =
         new OperationState(
-            ((Effect.Begin) first.effects().get(0)).operation(),
+            ((Effect.Begin) first.effects().getFirst()).operation(),
             OperationState.Phase.RETRYING,
             1,
             Optional.of(new OperationState.Problem(PartGraph.OUTCOME_UNKNOWN, "no answer")),
@@ -147,7 +147,7 @@ class PartGraphTest {
         world.owner.deleting = true;
         world.calm();
         assertThat(world.cloud.live()).isEmpty();
-      } catch (AssertionError e) {
+      } catch (AssertionError _) {
         harmed++;
       }
     }
@@ -242,7 +242,7 @@ class PartGraphTest {
     PartPlan first = graphOf("mistyped", Parts.NONE, List.of()).plan(desired);
     OperationState retrying =
         new OperationState(
-            ((Effect.Begin) first.effects().get(0)).operation(),
+            ((Effect.Begin) first.effects().getFirst()).operation(),
             OperationState.Phase.RETRYING,
             1,
             Optional.of(new OperationState.Problem("CredentialsRefused", "wrong password")),
@@ -264,7 +264,7 @@ class PartGraphTest {
             new Account("here", identity),
             parts,
             operations,
-            key -> Optional.empty(),
+            _ -> Optional.empty(),
             AccountFindings.NONE,
             Instant.EPOCH));
   }

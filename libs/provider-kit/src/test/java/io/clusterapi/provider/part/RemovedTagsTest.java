@@ -64,7 +64,7 @@ class RemovedTagsTest {
 
   private static PartSpec spec(String... keys) {
     Map<String, String> tags =
-        Arrays.stream(keys).collect(Collectors.toMap(key -> key, key -> "value"));
+        Arrays.stream(keys).collect(Collectors.toMap(key -> key, _ -> "value"));
     return PartSpec.of("part", "Kind", Map.of("tags", tags));
   }
 

@@ -126,7 +126,7 @@ public final class FieldOwnership {
       ObjectNode applied = Conversion.toStorage((ObjectNode) Bodies.json(sent.getBytes(UTF_8)));
       FieldSets.Difference since = FieldSets.difference(applied, live, shape);
       return FieldSets.of(applied, shape).minus(since.changed()).minus(since.removed());
-    } catch (ApiFailure | ClassCastException | ConversionRefused e) {
+    } catch (ApiFailure | ClassCastException | ConversionRefused _) {
       // Anybody may write annotations: what is no manifest excuses nothing.
       return new FieldSet();
     }
@@ -158,7 +158,7 @@ public final class FieldOwnership {
           path -> causes.add(new Cause("FieldManagerConflict", "conflict with " + holder, path)));
       message.append(message.isEmpty() ? "" : "\n");
       if (paths.size() == 1) {
-        message.append("conflict with ").append(holder).append(": ").append(paths.get(0));
+        message.append("conflict with ").append(holder).append(": ").append(paths.getFirst());
       } else {
         message.append("conflicts with ").append(holder).append(":");
         paths.forEach(path -> message.append("\n- ").append(path));

@@ -75,7 +75,7 @@ public final class FieldSet {
 
   /** The subtree at a step, made when missing. */
   FieldSet at(String step) {
-    return branches().computeIfAbsent(step, any -> new FieldSet());
+    return branches().computeIfAbsent(step, _ -> new FieldSet());
   }
 
   private Map<String, FieldSet> branches() {

@@ -112,7 +112,7 @@ public final class SafeguardFields {
       object
           .at("/metadata/labels")
           .forEachEntry(
-              (key, value) -> fields.at("f:metadata").at("f:labels").at("f:" + key).mark());
+              (key, _) -> fields.at("f:metadata").at("f:labels").at("f:" + key).mark());
     }
     return fields;
   }

@@ -76,7 +76,7 @@ public final class HoldWatch implements WatchRequestListener {
         long longest =
             Usage.isTemplate(held.kind()) ? LONGEST_TEMPLATE_PAUSE_MILLIS : LONGEST_PAUSE_MILLIS;
         long pause = Math.max(SHORTEST_PAUSE_MILLIS, Math.min(age.toMillis() / 10, longest));
-        vertx.setTimer(pause, timer -> run());
+        vertx.setTimer(pause, _ -> run());
       }
     }
 
@@ -88,7 +88,7 @@ public final class HoldWatch implements WatchRequestListener {
           .invoke(this::schedule)
           .subscribe()
           .with(
-              found -> {},
+              _ -> {},
               failure ->
                   LOG.debugf(
                       "cannot check whether %s %s is still in use, retrying: %s",

@@ -58,7 +58,7 @@ public final class ProtectedHolds {
             kind,
             Optional.of(before.namespace()),
             List.of(),
-            hold -> Stream.of(hold).filter(any -> selects(hold, before) || selects(hold, after)))
+            hold -> Stream.of(hold).filter(_ -> selects(hold, before) || selects(hold, after)))
         .invoke(
             holds -> {
               if (!holds.isEmpty() && holds.stream().noneMatch(hold -> selects(hold, after))) {
@@ -69,7 +69,7 @@ public final class ProtectedHolds {
                     ("metadata.labels: this edit would remove the protected Cluster from the selector of %s"
                             + " %s, which is delaying a change to the Cluster; keep the Cluster's labels, or first"
                             + " remove the Cluster's annotation %s")
-                        .formatted(kind.kind(), holds.get(0).name(), Protection.ANNOTATION));
+                        .formatted(kind.kind(), holds.getFirst().name(), Protection.ANNOTATION));
               }
             })
         .replaceWithVoid();

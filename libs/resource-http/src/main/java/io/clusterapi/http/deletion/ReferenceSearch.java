@@ -159,11 +159,11 @@ public final class ReferenceSearch implements InternalCall {
       return scans
           .computeIfAbsent(
               List.of(user, words),
-              key ->
+              _ ->
                   StoreScan.collect(
                           store,
                           user,
-                          Optional.of(used.namespace()).filter(any -> local),
+                          Optional.of(used.namespace()).filter(_ -> local),
                           words,
                           this::readReferences)
                       .map(
@@ -193,7 +193,7 @@ public final class ReferenceSearch implements InternalCall {
                   need,
                   false,
                   Holds.isDeleting(object)),
-              Optional.of(stored).filter(any -> shared));
+              Optional.of(stored).filter(_ -> shared));
       return ObjectReferences.of(kind, object, identityNamespace).stream()
           .distinct()
           .map(used -> Map.entry(used, referrer));

@@ -245,7 +245,7 @@ public final class Clones {
 
   private static Kind kind(String group, String name) {
     return Kinds.find(group, name)
-        .filter(own -> !ForeignKinds.isForeign(group, name))
+        .filter(_ -> !ForeignKinds.isForeign(group, name))
         .orElseGet(() -> ForeignKinds.describe(group + "/" + ForeignKinds.CONTRACT_VERSION, name));
   }
 }

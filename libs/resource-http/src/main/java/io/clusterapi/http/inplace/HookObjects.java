@@ -117,7 +117,7 @@ public record HookObjects(
         case "JSONMergePatch" -> Patches.merge(object, patch);
         default -> throw unusable(field + ".patchType: expected JSONPatch or JSONMergePatch");
       };
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       // The parser's message quotes the patch, which may hold keys.
       throw unusable(field + ".patch: expected JSON in Base64");
     } catch (ApiFailure e) {

@@ -160,7 +160,7 @@ final class HookResponse {
 
   private static void requireKnown(JsonNode object, String prefix, List<String> known) {
     object.forEachEntry(
-        (field, value) -> {
+        (field, _) -> {
           if (!known.contains(field)) {
             throw unusable(
                 "unknown field %s%s; the extension must return only the fields of Cluster API 1.15"

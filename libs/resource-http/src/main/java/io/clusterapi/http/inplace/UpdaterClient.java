@@ -122,7 +122,7 @@ public final class UpdaterClient {
                         Mapper.toBytes(call))
                     .toCompletionStage())
         .onFailure()
-        .transform(cause -> failure(hook + ": cluster-svc does not answer"))
+        .transform(_ -> failure(hook + ": cluster-svc does not answer"))
         .map(
             reply -> {
               if (!reply.ok() || reply.body().has("problem")) {

@@ -28,7 +28,7 @@ final class FairShares {
     free -= amount;
     held.compute(
         user,
-        (same, before) -> {
+        (_, before) -> {
           long after = (before == null ? 0 : before) + amount;
           return after == 0 ? null : after;
         });

@@ -84,7 +84,7 @@ public final class LargeRequests {
     }
     SmallLoad load = new SmallLoad(user);
     return load.compute(() -> request.apply(load))
-        .andThen(ended -> load.release())
+        .andThen(_ -> load.release())
         .recover(
             failure ->
                 failure instanceof TooLarge
@@ -96,8 +96,8 @@ public final class LargeRequests {
     LargeLoad load = new LargeLoad(vertx.getOrCreateContext());
     return awaitTurn(user, load.context())
         .compose(
-            turn ->
-                load.compute(() -> startLarge(user, load, request)).andThen(ended -> leave(user)));
+            _ ->
+                load.compute(() -> startLarge(user, load, request)).andThen(_ -> leave(user)));
   }
 
   private <T> Future<T> startLarge(String user, Load load, Function<Load, Future<T>> request) {
@@ -109,23 +109,23 @@ public final class LargeRequests {
   }
 
   private synchronized Future<Void> awaitTurn(String user, Context context) {
-    Deque<Runnable> queue = waiting.computeIfAbsent(user, any -> new ArrayDeque<>());
+    Deque<Runnable> queue = waiting.computeIfAbsent(user, _ -> new ArrayDeque<>());
     if (!running) {
       running = true;
       return Future.succeededFuture();
     }
     Promise<Void> turn = Promise.promise();
-    Runnable start = () -> context.runOnContext(now -> turn.complete());
+    Runnable start = () -> context.runOnContext(_ -> turn.complete());
     queue.add(start);
     long timer =
         vertx.setTimer(
             patience.toMillis(),
-            late -> {
+            _ -> {
               if (giveUp(queue, start)) {
                 turn.fail(ApiFailure.tooManyRequests("too many large requests are waiting"));
               }
             });
-    return turn.future().andThen(ended -> vertx.cancelTimer(timer));
+    return turn.future().andThen(_ -> vertx.cancelTimer(timer));
   }
 
   private synchronized boolean giveUp(Deque<Runnable> queue, Runnable start) {

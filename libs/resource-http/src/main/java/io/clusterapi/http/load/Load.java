@@ -29,6 +29,6 @@ public interface Load {
 
   /** The same for a step that gives a future. */
   default <T> Future<T> compute(Supplier<Future<T>> step) {
-    return Future.succeededFuture().compose(now -> step.get());
+    return Future.succeededFuture().compose(_ -> step.get());
   }
 }

@@ -44,7 +44,7 @@ public final class RequestMemory implements Shareable {
     return vertx
         .sharedData()
         .<String, RequestMemory>getLocalMap(RequestMemory.class.getName())
-        .computeIfAbsent("process", any -> new RequestMemory(vertx, BODY_BYTES));
+        .computeIfAbsent("process", _ -> new RequestMemory(vertx, BODY_BYTES));
   }
 
   /**
@@ -57,7 +57,7 @@ public final class RequestMemory implements Shareable {
     Body body = new Body(user);
     return RequestBody.read(request, limit, body::growTo)
         .compose(use)
-        .andThen(ended -> body.release());
+        .andThen(_ -> body.release());
   }
 
   private final class Body {
@@ -133,7 +133,7 @@ public final class RequestMemory implements Shareable {
                         .putHeader("Content-Type", representation.contentType())
                         .end(body);
                 responses.take(user, bytes);
-                sent.onComplete(ended -> responses.release(user, bytes));
+                sent.onComplete(_ -> responses.release(user, bytes));
               }
               return null;
             });

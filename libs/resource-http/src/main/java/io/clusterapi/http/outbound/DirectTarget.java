@@ -26,7 +26,7 @@ interface DirectTarget {
   static Optional<DirectTarget> parse(String text) {
     String entry = text.strip().toLowerCase(Locale.ROOT);
     if (entry.equals("*")) {
-      return Optional.of((host, port) -> true);
+      return Optional.of((_, _) -> true);
     }
     Matcher range = RANGE.matcher(entry);
     if (range.matches()) {
@@ -58,20 +58,20 @@ interface DirectTarget {
               address(host)
                   .filter(called -> rule.matches(new InetSocketAddress(called, port)))
                   .isPresent());
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }
 
   private static DirectTarget only(InetAddress address) {
-    return (host, port) -> address(host).filter(address::equals).isPresent();
+    return (host, _) -> address(host).filter(address::equals).isPresent();
   }
 
   private static DirectTarget domain(String name) {
     String start = name.startsWith("*.") ? name.substring(1) : name;
     boolean itself = !start.startsWith(".");
     String below = itself ? "." + start : start;
-    return (host, port) ->
+    return (host, _) ->
         address(host).isEmpty() && (host.endsWith(below) || (itself && host.equals(start)));
   }
 

@@ -20,7 +20,7 @@ import javax.net.ssl.X509TrustManager;
 /** Creates the HTTP clients for servers outside the management plane. */
 public final class HttpClients {
   /** Uses no proxy, and trusts the JDK's CAs. */
-  public static final HttpClients DIRECT = new HttpClients(target -> Optional.empty(), List.of());
+  public static final HttpClients DIRECT = new HttpClients(_ -> Optional.empty(), List.of());
 
   private final Function<URI, Optional<Proxy>> proxies;
   private final Optional<TrustManager> trust;

@@ -87,20 +87,20 @@ public final class OutboundClient implements AutoCloseable {
             body.appendBuffer(chunk);
           }
         });
-    response.endHandler(end -> whole.tryComplete(new WholeAnswer(response, body)));
+    response.endHandler(_ -> whole.tryComplete(new WholeAnswer(response, body)));
     if (idleMillis > 0) {
       AtomicInteger received = new AtomicInteger();
       long timer =
           vertx.setPeriodic(
               idleMillis,
-              due -> {
+              _ -> {
                 if (received.getAndSet(body.length()) == body.length()) {
                   whole.tryFail(new TimeoutException("the response has stalled"));
                 }
               });
-      whole.future().onComplete(done -> vertx.cancelTimer(timer));
+      whole.future().onComplete(_ -> vertx.cancelTimer(timer));
     }
-    return whole.future().onFailure(failure -> response.request().reset());
+    return whole.future().onFailure(_ -> response.request().reset());
   }
 
   @Override

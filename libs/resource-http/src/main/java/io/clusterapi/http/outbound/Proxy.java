@@ -60,7 +60,7 @@ public record Proxy(Type type, String host, int port, String user, String passwo
   private static Optional<URI> address(String value) {
     try {
       return Optional.of(URI.create(value)).filter(uri -> uri.getHost() != null);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

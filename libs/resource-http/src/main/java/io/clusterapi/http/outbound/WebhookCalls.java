@@ -99,13 +99,13 @@ public final class WebhookCalls {
     Promise<WholeAnswer> answer = Promise.promise();
     long timer =
         vertx.setTimer(
-            seconds * 1_000L, over -> answer.tryFail("no answer within %d s".formatted(seconds)));
-    answer.future().onComplete(done -> vertx.cancelTimer(timer));
+            seconds * 1_000L, _ -> answer.tryFail("no answer within %d s".formatted(seconds)));
+    answer.future().onComplete(_ -> vertx.cancelTimer(timer));
     client
         .open(options.setConnectTimeout(seconds * 1_000L))
         .compose(
             request -> {
-              answer.future().onFailure(failure -> request.reset());
+              answer.future().onFailure(_ -> request.reset());
               return request
                   .send(Buffer.buffer(body))
                   .compose(response -> client.read(response, MAX_ANSWER_BYTES, 0));

@@ -11,7 +11,7 @@ final class Age {
   static String of(String timestamp, Instant now) {
     try {
       return text(Duration.between(Instant.parse(timestamp), now));
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       return "<unknown>";
     }
   }

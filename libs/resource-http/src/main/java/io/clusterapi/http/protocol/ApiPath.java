@@ -89,7 +89,7 @@ public record ApiPath(
           part.indexOf('%') < 0
               ? part
               : URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw ApiFailure.badRequest("the path contains an invalid percent escape");
     }
     if (decoded.indexOf('\0') >= 0) {

@@ -91,7 +91,7 @@ public final class Bodies {
               + objects.size()
               + "; send each object in a separate request");
     }
-    return objects.get(0).tree();
+    return objects.getFirst().tree();
   }
 
   /** Any JSON value: patches are arrays or objects without a kind. */
@@ -126,7 +126,7 @@ public final class Bodies {
               ? "the body is not JSON"
               : "the body is not JSON: error at line %d, column %d"
                   .formatted(at.getLineNr(), at.getColumnNr()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw ApiFailure.badRequest("the body could not be read");
     }
   }

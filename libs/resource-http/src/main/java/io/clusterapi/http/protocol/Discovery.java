@@ -82,7 +82,7 @@ public final class Discovery {
   /** Describes these kinds. */
   public Discovery(Collection<Kind> kinds) {
     // kubectl takes a group's first version that has the kind, so the preferred ones come first.
-    kinds.forEach(kind -> resourcesIn(kind.group(), kind.servedVersions().get(0)));
+    kinds.forEach(kind -> resourcesIn(kind.group(), kind.servedVersions().getFirst()));
     for (Kind kind : kinds) {
       for (String version : kind.servedVersions()) {
         add(kind.group(), version, resource(kind, version));
@@ -266,8 +266,8 @@ public final class Discovery {
 
   private List<Resource> resourcesIn(String group, String version) {
     return groups
-        .computeIfAbsent(group, any -> new LinkedHashMap<>())
-        .computeIfAbsent(version, any -> new java.util.ArrayList<>());
+        .computeIfAbsent(group, _ -> new LinkedHashMap<>())
+        .computeIfAbsent(version, _ -> new java.util.ArrayList<>());
   }
 
   private static Resource resource(Kind kind, String version) {

@@ -115,7 +115,7 @@ public final class JsonPath {
     int index;
     try {
       index = Integer.parseInt(inside);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw unsupported();
     }
     steps.add(

@@ -239,7 +239,7 @@ final class KubernetesProtobuf {
     try {
       return new KubernetesProtobuf()
           .envelope(CodedInputStream.newInstance(body, 4, body.length - 4));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw ApiFailure.badRequest("the protobuf body is damaged");
     }
   }

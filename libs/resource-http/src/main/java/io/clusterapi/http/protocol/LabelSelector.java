@@ -52,7 +52,7 @@ public final class LabelSelector {
     private int compare(String text) {
       try {
         return Long.compare(Long.parseLong(text), Long.parseLong(values.iterator().next()));
-      } catch (NumberFormatException e) {
+      } catch (NumberFormatException _) {
         return 0;
       }
     }

@@ -219,7 +219,7 @@ final class OpenApiPaths {
 
   private ObjectNode content(JsonNode schema, String... types) {
     JsonNode media =
-        shared.computeIfAbsent(schema.toString(), any -> NODES.objectNode().set("schema", schema));
+        shared.computeIfAbsent(schema.toString(), _ -> NODES.objectNode().set("schema", schema));
     ObjectNode content = NODES.objectNode();
     Stream.of(types).forEach(type -> content.set(type, media));
     return content;

@@ -156,7 +156,7 @@ public final class OpenApiV2 {
       // Version 2 has one schema for all media types.
       List<JsonNode> schemas =
           bodies.valueStream().map(media -> media.path("schema")).distinct().toList();
-      body.set("schema", schemas.size() == 1 ? schema(schemas.get(0)) : JSON.objectNode());
+      body.set("schema", schemas.size() == 1 ? schema(schemas.getFirst()) : JSON.objectNode());
     }
     if (!parameters.isEmpty()) {
       operation.set("parameters", parameters);

@@ -53,7 +53,7 @@ public final class Patches {
       throw e;
     } catch (JsonPatchException e) {
       throw misfit(e);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // A pointer without its slash, ~2 in it, an index of twelve digits or below 0, a move from
       // nowhere: for each the library has another exception, from IllegalArgument to IllegalState.
       throw ApiFailure.badRequest(
@@ -112,7 +112,7 @@ public final class Patches {
       return operation.path("from").isTextual()
           ? pointIntoHolder(operation, "from").evaluate(holder)
           : MissingNode.getInstance();
-    } catch (JsonPointerEvaluationException e) {
+    } catch (JsonPointerEvaluationException _) {
       return MissingNode.getInstance();
     }
   }

@@ -97,7 +97,7 @@ public record Representation(Shape shape, boolean yaml) {
   private static double quality(String value) {
     try {
       return Double.parseDouble(value);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return 0;
     }
   }

@@ -18,7 +18,7 @@ public final class RequestBody {
    *     limit, 415 for a compressed body
    */
   public static Future<byte[]> read(HttpServerRequest request, long limit) {
-    return read(request, limit, bytes -> true);
+    return read(request, limit, _ -> true);
   }
 
   /**
@@ -45,14 +45,14 @@ public final class RequestBody {
     request.handler(
         chunk -> {
           if (collected.length + chunk.length() > limit) {
-            request.handler(ignored -> {});
+            request.handler(_ -> {});
             promise.tryFail(tooLarge(request, limit));
           } else if (!promise.future().isComplete()) {
             collected.add(chunk);
           }
         });
-    request.endHandler(end -> collected.complete(promise));
-    request.exceptionHandler(failure -> promise.tryFail(cutShort()));
+    request.endHandler(_ -> collected.complete(promise));
+    request.exceptionHandler(_ -> promise.tryFail(cutShort()));
     request.resume();
 
     return promise.future();
@@ -111,13 +111,13 @@ public final class RequestBody {
     String length = request.getHeader("Content-Length");
     try {
       return length == null ? -1 : Long.parseLong(length);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return -1;
     }
   }
 
   private static Future<byte[]> refuse(HttpServerRequest request, long limit) {
-    request.handler(ignored -> {});
+    request.handler(_ -> {});
     request.resume();
     return Future.failedFuture(tooLarge(request, limit));
   }

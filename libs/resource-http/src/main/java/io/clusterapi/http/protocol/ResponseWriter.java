@@ -51,7 +51,7 @@ public final class ResponseWriter {
                 response.end(buffer);
               }
             })
-        .onFailure(failure -> response.reset());
+        .onFailure(_ -> response.reset());
   }
 
   /** Writes an answer that is JSON text already. */

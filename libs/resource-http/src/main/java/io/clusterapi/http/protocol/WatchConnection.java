@@ -32,7 +32,7 @@ public final class WatchConnection {
             .channel()
             .config()
             .setOption(ChannelOption.SO_SNDBUF, UNREAD);
-      } catch (ChannelException gone) {
+      } catch (ChannelException _) {
         // Its close handler tells.
         return;
       }

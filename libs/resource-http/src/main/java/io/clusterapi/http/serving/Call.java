@@ -180,7 +180,7 @@ public record Call(
             parameter + ": expected a non-negative integer, found " + value);
       }
       return number;
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw ApiFailure.badRequest(parameter + ": expected a number, found " + value);
     }
   }

@@ -35,7 +35,7 @@ record ContinueToken(long revision, ResourceQuery.Position after) {
         return new ContinueToken(
             Long.parseLong(parts[1]), new ResourceQuery.Position(parts[2], parts[3]));
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Reported below: the client gets one sentence whatever is wrong with the token.
     }
     throw ApiFailure.badRequest(

@@ -120,7 +120,7 @@ class DiagnosticsCall implements InternalCall {
     found.forEach(
         (key, items) ->
             namespaces
-                .computeIfAbsent(key.namespace(), absent -> new ArrayList<>())
+                .computeIfAbsent(key.namespace(), _ -> new ArrayList<>())
                 .add(items.stream().map(item -> Map.entry(key, item)).toList()));
     List<List<Map.Entry<ClusterKey, T>>> turns =
         namespaces.values().stream().map(own -> Diagnostics.takeInTurns(own, MOST)).toList();

@@ -66,7 +66,7 @@ final class EventLines {
             call.representation().shape());
     Written written;
     synchronized (lines) {
-      written = lines.computeIfAbsent(name, unknown -> new Written());
+      written = lines.computeIfAbsent(name, _ -> new Written());
     }
     // Outside: an object of a mebibyte takes some 10 ms, and the other event loops write others'.
     Buffer line;

@@ -72,12 +72,12 @@ final class EventWatchStream {
     response.putHeader("Cache-Control", "no-cache, private");
     response.setChunked(true);
     forget = watches.register(response, this::finish);
-    response.closeHandler(gone -> end());
-    response.exceptionHandler(gone -> end());
+    response.closeHandler(_ -> end());
+    response.exceptionHandler(_ -> end());
     response.writeHead();
     long seconds = timeoutSeconds > 0 ? timeoutSeconds : DEFAULT_SECONDS;
-    endTimer = vertx.setTimer(seconds * 1000, id -> finish());
-    bookmarkTimer = vertx.setPeriodic(BOOKMARK_MILLIS, id -> bookmark());
+    endTimer = vertx.setTimer(seconds * 1000, _ -> finish());
+    bookmarkTimer = vertx.setPeriodic(BOOKMARK_MILLIS, _ -> bookmark());
     unfollow = eventing.log().onNewEvents(this::wake);
     if (from == 0) {
       begin();
@@ -97,17 +97,17 @@ final class EventWatchStream {
         .with(
             found ->
                 context.runOnContext(
-                    v -> {
+                    _ -> {
                       for (int i = found.size() - 1; i >= 0; i--) {
                         send("ADDED", found.get(i));
                       }
                       done(newest);
                     }),
-            failure -> context.runOnContext(v -> fail(Failures.of(failure))));
+            failure -> context.runOnContext(_ -> fail(Failures.of(failure))));
   }
 
   private void wake() {
-    context.runOnContext(v -> read());
+    context.runOnContext(_ -> read());
   }
 
   private void read() {
@@ -119,7 +119,7 @@ final class EventWatchStream {
       return;
     }
     if (response.writeQueueFull()) {
-      response.drainHandler(drained -> read());
+      response.drainHandler(_ -> read());
       return;
     }
     reading = true;
@@ -130,13 +130,13 @@ final class EventWatchStream {
         .with(
             found ->
                 context.runOnContext(
-                    v -> {
+                    _ -> {
                       found
                           .events()
                           .forEach(event -> send(event.count() > 1 ? "MODIFIED" : "ADDED", event));
                       done(found.revision());
                     }),
-            failure -> context.runOnContext(v -> fail(Failures.of(failure))));
+            failure -> context.runOnContext(_ -> fail(Failures.of(failure))));
   }
 
   private void done(long read) {

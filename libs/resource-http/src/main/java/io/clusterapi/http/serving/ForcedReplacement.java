@@ -44,6 +44,6 @@ final class ForcedReplacement {
         .get()
         .onItemOrFailure()
         .transformToUni(
-            (admitted, failure) -> Uni.createFrom().failure(failure == null ? refused : plain));
+            (_, failure) -> Uni.createFrom().failure(failure == null ? refused : plain));
   }
 }

@@ -33,14 +33,14 @@ final class LeaderConnections {
 
   void track(HttpConnection connection, String leader) {
     if (open.put(connection, leader) == null) {
-      connection.closeHandler(closed -> open.remove(connection));
+      connection.closeHandler(_ -> open.remove(connection));
       schedule();
     }
   }
 
   private void schedule() {
     if (!open.isEmpty() && scheduled.compareAndSet(false, true)) {
-      vertx.setTimer(CHECK_MILLIS, timer -> check());
+      vertx.setTimer(CHECK_MILLIS, _ -> check());
     }
   }
 
@@ -52,7 +52,7 @@ final class LeaderConnections {
         .subscribe()
         .with(
             current -> closeOutdated(earlier, current),
-            failure -> closeOutdated(earlier, Optional.empty()));
+            _ -> closeOutdated(earlier, Optional.empty()));
   }
 
   /** A leader that has only withdrawn its address still finishes its requests. */

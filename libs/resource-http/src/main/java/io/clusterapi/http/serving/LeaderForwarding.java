@@ -123,7 +123,7 @@ final class LeaderForwarding {
         .onFailure(
             nobody -> {
               if (System.nanoTime() - deadline < 0) {
-                vertx.setTimer(LOOK_AGAIN_MILLIS, timer -> attempt(request, context, deadline));
+                vertx.setTimer(LOOK_AGAIN_MILLIS, _ -> attempt(request, context, deadline));
               } else {
                 fail(request, unavailable(nobody instanceof ConnectException ? SILENT : NOBODY));
               }
@@ -145,8 +145,8 @@ final class LeaderForwarding {
 
   private void send(HttpServerRequest request, HttpClientRequest upstream) {
     HttpServerResponse response = request.response();
-    response.closeHandler(gone -> upstream.reset());
-    response.exceptionHandler(gone -> upstream.reset());
+    response.closeHandler(_ -> upstream.reset());
+    response.exceptionHandler(_ -> upstream.reset());
     boolean watch = request.query() != null && WATCH.matcher(request.query()).find();
     boolean withBody =
         request.headers().contains("Content-Length")
@@ -159,7 +159,7 @@ final class LeaderForwarding {
     (withBody ? upstream.send(request) : upstream.send())
         .onSuccess(answer -> stream(answer, response, watch))
         .onFailure(
-            failure ->
+            _ ->
                 fail(
                     request,
                     Requests.mayStore(request)
@@ -200,7 +200,7 @@ final class LeaderForwarding {
       return Future.succeededFuture();
     }
     answer.pause();
-    return response.end().onComplete(sent -> answer.request().reset());
+    return response.end().onComplete(_ -> answer.request().reset());
   }
 
   private static void copy(MultiMap from, MultiMap to) {

@@ -60,7 +60,7 @@ final class ListStream {
   /** Completes on the connection's event loop. */
   Future<End> start() {
     Uni<End> all =
-        repeat(() -> sendListing().map(sent -> !complete)).map(done -> new End(unsent, revision));
+        repeat(() -> sendListing().map(_ -> !complete)).map(_ -> new End(unsent, revision));
     return Future.fromCompletionStage(all.subscribeAsCompletionStage(), context);
   }
 
@@ -126,7 +126,7 @@ final class ListStream {
     response
         .write(unsent)
         .onSuccess(taken::tryComplete)
-        .onFailure(gone -> taken.tryFail(abandoned()));
+        .onFailure(_ -> taken.tryFail(abandoned()));
     unsent = Buffer.buffer();
     Runnable check =
         () -> {
@@ -135,11 +135,11 @@ final class ListStream {
           }
         };
     check.run();
-    long timer = context.owner().setPeriodic(CHECK_MILLIS, id -> check.run());
+    long timer = context.owner().setPeriodic(CHECK_MILLIS, _ -> check.run());
     return taken
         .future()
         .andThen(
-            over -> {
+            _ -> {
               context.owner().cancelTimer(timer);
               behindMillis = Math.max(0, behindMillis + readers.millis() - since - allowed);
             });

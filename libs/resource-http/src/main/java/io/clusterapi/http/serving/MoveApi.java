@@ -71,7 +71,7 @@ public final class MoveApi {
                 large.run(
                     PATH,
                     body.length,
-                    load ->
+                    _ ->
                         vertx.executeBlocking(
                             () ->
                                 Mapper.json()
@@ -187,7 +187,7 @@ public final class MoveApi {
       throw ApiFailure.growsTooLarge(
           "the request for this step of clusterctl move exceeds a size limit: "
               + e.getOriginalMessage());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The parser's message may quote a secret.
       throw ApiFailure.badRequest(
           "the body is not a valid move request: use the clusterctl version that matches the"

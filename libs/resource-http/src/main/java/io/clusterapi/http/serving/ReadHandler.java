@@ -113,7 +113,7 @@ final class ReadHandler {
               if (page.items().isEmpty()) {
                 return Uni.createFrom().item(names);
               }
-              String namespace = page.items().get(0).namespace();
+              String namespace = page.items().getFirst().namespace();
               names.add(namespace);
               return namespacesAfter(
                   kind, Optional.of(new ResourceQuery.Position(namespace, BEHIND_NAMES)), names);

@@ -270,8 +270,8 @@ public final class ResourceApi {
     (change ? Traces.get().request(method, call.kind().plural(), request::getHeader, work) : work)
         .subscribe()
         .with(
-            answer -> context.runOnContext(v -> done.complete(answer)),
-            failure -> context.runOnContext(v -> done.fail(failure)));
+            answer -> context.runOnContext(_ -> done.complete(answer)),
+            failure -> context.runOnContext(_ -> done.fail(failure)));
     return done.future();
   }
 
@@ -450,7 +450,7 @@ public final class ResourceApi {
         .with(
             answer ->
                 context.runOnContext(
-                    v ->
+                    _ ->
                         ResponseWriter.write(
                             vertx,
                             request.response(),
@@ -460,7 +460,7 @@ public final class ResourceApi {
                             List.of())),
             failure ->
                 context.runOnContext(
-                    v ->
+                    _ ->
                         ResponseWriter.failure(
                             request.response(), Representation.JSON, explain(request, failure))));
   }

@@ -38,7 +38,7 @@ final class ScaleHandler {
   Uni<Answer> replace(Call call, byte[] body) {
     ObjectNode sent = Metadata.readReplacement(call, body);
     call.load().count(sent);
-    return change(call, shown -> sent, Metadata.text(sent, "resourceVersion").isEmpty() ? 20 : 1);
+    return change(call, _ -> sent, Metadata.text(sent, "resourceVersion").isEmpty() ? 20 : 1);
   }
 
   Uni<Answer> patch(Call call, byte[] body) {

@@ -90,23 +90,23 @@ final class WatchStream implements Flow.Subscriber<ResourceChange> {
     response.putHeader("Cache-Control", "no-cache, private");
     response.setChunked(true);
     forget = watches.register(response, this::finish);
-    response.closeHandler(gone -> end());
-    response.exceptionHandler(gone -> end());
+    response.closeHandler(_ -> end());
+    response.exceptionHandler(_ -> end());
     // Many clients that connected together should not come back together.
     long seconds =
         timeout > 0
             ? timeout
             : DEFAULT_SECONDS + ThreadLocalRandom.current().nextLong(DEFAULT_SECONDS / 3);
-    endTimer = vertx.setTimer(seconds * 1000, id -> finish());
+    endTimer = vertx.setTimer(seconds * 1000, _ -> finish());
     if (bookmarks) {
-      bookmarkTimer = vertx.setPeriodic(BOOKMARK_MILLIS, id -> bookmark());
+      bookmarkTimer = vertx.setPeriodic(BOOKMARK_MILLIS, _ -> bookmark());
     }
     if (onlyNews || (from > 0 && !initialEvents)) {
       // Headers go out now: a client must know that its watch stands before anything changes.
       response.writeHead();
       subscribe(from > 0 ? from : store.observedRevision());
       if (from > store.observedRevision()) {
-        vertx.setTimer(AHEAD_MILLIS, id -> refuseAhead(from));
+        vertx.setTimer(AHEAD_MILLIS, _ -> refuseAhead(from));
       }
       return;
     }
@@ -169,7 +169,7 @@ final class WatchStream implements Flow.Subscriber<ResourceChange> {
   @Override
   public void onSubscribe(Flow.Subscription given) {
     context.runOnContext(
-        v -> {
+        _ -> {
           subscription = given;
           if (ended) {
             given.cancel();
@@ -182,7 +182,7 @@ final class WatchStream implements Flow.Subscriber<ResourceChange> {
   @Override
   public void onNext(ResourceChange change) {
     context.runOnContext(
-        v -> {
+        _ -> {
           if (ended) {
             return;
           }
@@ -196,7 +196,7 @@ final class WatchStream implements Flow.Subscriber<ResourceChange> {
           if (response.writeQueueFull()) {
             held = true;
             response.drainHandler(
-                drained -> {
+                _ -> {
                   held = false;
                   subscription.request(1);
                 });
@@ -208,12 +208,12 @@ final class WatchStream implements Flow.Subscriber<ResourceChange> {
 
   @Override
   public void onError(Throwable failure) {
-    context.runOnContext(v -> fail(Failures.of(failure)));
+    context.runOnContext(_ -> fail(Failures.of(failure)));
   }
 
   @Override
   public void onComplete() {
-    context.runOnContext(v -> finish());
+    context.runOnContext(_ -> finish());
   }
 
   /** An object that enters or leaves the selection is added or deleted for this watcher. */

@@ -116,7 +116,7 @@ public class InternalTls implements HealthIndicator {
     }
     try {
       return request.sslSession() != null && request.sslSession().getPeerCertificates().length > 0;
-    } catch (SSLPeerUnverifiedException e) {
+    } catch (SSLPeerUnverifiedException _) {
       return false;
     }
   }

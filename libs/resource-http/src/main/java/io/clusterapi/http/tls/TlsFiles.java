@@ -59,8 +59,8 @@ final class TlsFiles {
     List<X509Certificate> chain =
         PemFiles.certificates(TextFiles::read, certificate, InternalTls.CERTIFICATE);
     PrivateKey privateKey =
-        PemFiles.key(TextFiles::read, key, chain.get(0).getPublicKey(), InternalTls.KEY);
-    requirePair(privateKey, chain.get(0));
+        PemFiles.key(TextFiles::read, key, chain.getFirst().getPublicKey(), InternalTls.KEY);
+    requirePair(privateKey, chain.getFirst());
     return new Loaded(
         chain.toArray(X509Certificate[]::new),
         privateKey,
@@ -79,7 +79,7 @@ final class TlsFiles {
       if (signature.verify(signed)) {
         return;
       }
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       // The same as a wrong signature.
     }
     throw new WrongSetting(
@@ -93,7 +93,7 @@ final class TlsFiles {
     for (Path file : List.of(certificate, key, ca)) {
       try {
         text.append(file.toRealPath()).append(Files.getLastModifiedTime(file).toMillis());
-      } catch (IOException e) {
+      } catch (IOException _) {
         text.append("missing");
       }
     }

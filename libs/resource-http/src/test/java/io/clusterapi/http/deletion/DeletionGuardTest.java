@@ -345,7 +345,7 @@ class DeletionGuardTest {
         ? Uni.createFrom().failure(new IllegalStateException("down"))
         : new ReferenceSearch(
                 service,
-                key -> Optional.empty(),
+                _ -> Optional.empty(),
                 store,
                 clusters,
                 () -> Uni.createFrom().item(Map.of("team", Map.of("stage", "dev"))))

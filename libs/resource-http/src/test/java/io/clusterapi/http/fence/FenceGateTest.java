@@ -29,7 +29,7 @@ class FenceGateTest {
 
   private final FenceGate gate =
       new FenceGate(
-          question -> {
+          _ -> {
             questions++;
             return Uni.createFrom().item(answer).onItem().ifNull().fail();
           },
@@ -64,7 +64,7 @@ class FenceGateTest {
     List<CompletableFuture<Answer>> asked = new ArrayList<>();
     FenceGate slow =
         new FenceGate(
-            question -> {
+            _ -> {
               CompletableFuture<Answer> reply = new CompletableFuture<>();
               asked.add(reply);
               return Uni.createFrom().completionStage(reply);
@@ -76,7 +76,7 @@ class FenceGateTest {
     CompletableFuture<Verdict> other = begin(slow, "b", false);
     assertThat(asked).hasSize(3);
 
-    asked.get(0).complete(Answer.WAIT);
+    asked.getFirst().complete(Answer.WAIT);
     assertThat(first).isCompletedWithValue(Verdict.WAIT);
     assertThat(joined).isCompletedWithValue(Verdict.WAIT);
     assertThat(fresh).isNotDone();

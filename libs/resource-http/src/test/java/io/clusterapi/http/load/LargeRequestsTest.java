@@ -33,7 +33,7 @@ class LargeRequestsTest {
 
   @Test
   void usersTakeTurnsAndSmallRequestsDoNotWait() {
-    requests.run("flood", LARGE_BODY, load -> first.future());
+    requests.run("flood", LARGE_BODY, _ -> first.future());
     List<Future<Void>> waiting =
         List.of(run("flood", LARGE_BODY), run("flood", LARGE_BODY), run("other", LARGE_BODY));
 
@@ -63,9 +63,9 @@ class LargeRequestsTest {
 
   @Test
   void smallRequestsBeyondAUsersShareWaitLikeLargeOnes() {
-    requests.run("blocker", LARGE_BODY, load -> first.future());
+    requests.run("blocker", LARGE_BODY, _ -> first.future());
 
-    IntStream.range(0, 20).forEach(i -> hold("flood"));
+    IntStream.range(0, 20).forEach(_ -> hold("flood"));
     hold("other");
 
     assertThat(ran).filteredOn("flood"::equals).hasSize(7);
@@ -75,13 +75,13 @@ class LargeRequestsTest {
   @Test
   void aRequestThatWaitsTooLongGets429AndNeverRuns() {
     LargeRequests impatient = new LargeRequests(vertx, Duration.ofMillis(1));
-    Future<Void> running = impatient.run("a", LARGE_BODY, load -> first.future());
+    Future<Void> running = impatient.run("a", LARGE_BODY, _ -> first.future());
 
     Throwable failure =
-        catchThrowable(() -> join(impatient.run("b", LARGE_BODY, load -> note("b"))));
+        catchThrowable(() -> join(impatient.run("b", LARGE_BODY, _ -> note("b"))));
     first.complete();
     join(running);
-    join(impatient.run("c", LARGE_BODY, load -> note("c")));
+    join(impatient.run("c", LARGE_BODY, _ -> note("c")));
 
     assertThat(failure.getCause())
         .isInstanceOfSatisfying(
@@ -116,7 +116,7 @@ class LargeRequestsTest {
   }
 
   private Future<Void> run(String user, int bytes) {
-    return requests.run(user, bytes, load -> note(user));
+    return requests.run(user, bytes, _ -> note(user));
   }
 
   private Future<Void> note(String user) {

@@ -77,7 +77,7 @@ public final class ApiServer implements AutoCloseable {
     return credentialUsers.isEmpty() || ProviderCatalog.of(service).isEmpty()
         ? new ReferenceSearch(
                 service,
-                key -> Optional.empty(),
+                _ -> Optional.empty(),
                 store,
                 ClusterSource.of(store),
                 () -> Uni.createFrom().item(Map.of()))

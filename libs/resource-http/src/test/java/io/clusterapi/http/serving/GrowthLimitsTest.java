@@ -90,7 +90,7 @@ class GrowthLimitsTest extends OnApiServer {
   @Test
   void valuesAreCountedWhileEachFormatIsRead() {
     send("POST", DEPLOYMENTS, DEPLOYMENT);
-    String list = "[" + join(70_000, i -> "1") + "]";
+    String list = "[" + join(70_000, _ -> "1") + "]";
     String json = "{\"spec\":{\"a\":" + list + "}}";
 
     assertThat(
@@ -112,7 +112,7 @@ class GrowthLimitsTest extends OnApiServer {
   void valuesAreCountedWhileProtobufIsRead() throws Exception {
     byte[] emptyOwner = field(13, new byte[0]);
     ByteArrayOutputStream metadata = new ByteArrayOutputStream();
-    IntStream.range(0, 70_000).forEach(i -> metadata.writeBytes(emptyOwner));
+    IntStream.range(0, 70_000).forEach(_ -> metadata.writeBytes(emptyOwner));
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     body.writeBytes(bytes("k8s\0"));
     body.writeBytes(field(1, field(1, bytes("v1"))));
@@ -168,7 +168,7 @@ class GrowthLimitsTest extends OnApiServer {
             "{\"spec\":{\"topology\":{\"workers\":{\"machineDeployments\":[%s,%s]}}}}"
                 .formatted(
                     "{\"name\":\"a\",\"readinessGates\":[" + gates + "]}",
-                    join(200, i -> "{\"name\":\"a\",\"readinessGates\":[]}")),
+                    join(200, _ -> "{\"name\":\"a\",\"readinessGates\":[]}")),
             "Content-Type",
             WriteHandler.STRATEGIC_PATCH);
 
@@ -202,7 +202,7 @@ class GrowthLimitsTest extends OnApiServer {
     List<String> warnings = reply.response().headers().allValues("Warning");
     assertThat(reply.code()).isEqualTo(201);
     assertThat(String.join("Warning: \r\n", warnings).length()).isLessThan(6_500);
-    assertThat(warnings.get(warnings.size() - 1)).containsPattern("and at least \\d+ more");
+    assertThat(warnings.getLast()).containsPattern("and at least \\d+ more");
   }
 
   @Test

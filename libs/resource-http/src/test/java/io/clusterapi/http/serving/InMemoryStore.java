@@ -180,7 +180,7 @@ public final class InMemoryStore implements ResourceStore, EventLog {
       return new ResourcePage(all, revision, Optional.empty());
     }
     List<StoredResource> items = all.subList(0, query.limit());
-    StoredResource last = items.get(items.size() - 1);
+    StoredResource last = items.getLast();
     return new ResourcePage(
         items, revision, Optional.of(new ResourceQuery.Position(last.namespace(), last.name())));
   }

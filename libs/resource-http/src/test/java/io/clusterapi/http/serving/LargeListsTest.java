@@ -252,7 +252,7 @@ class LargeListsTest {
     InputStream slow = open("heavy", "watch=1", JSON, "a");
     api.watches().endAll();
 
-    assertThat(lines(slow).reduce((earlier, later) -> later).orElseThrow())
+    assertThat(lines(slow).reduce((_, later) -> later).orElseThrow())
         .contains("\"ERROR\"", "410");
   }
 

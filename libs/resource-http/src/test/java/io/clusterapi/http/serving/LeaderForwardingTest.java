@@ -107,7 +107,7 @@ class LeaderForwardingTest {
     assertThat(answer.statusCode()).isEqualTo(200);
     CompletableFuture<Buffer> event = new CompletableFuture<>();
     vertx.runOnContext(
-        now -> {
+        _ -> {
           answer.handler(event::complete);
           answer.resume();
         });
@@ -126,7 +126,7 @@ class LeaderForwardingTest {
   void aRequestThatWaitedIsAnsweredHereOnceThisProcessLeads() throws Exception {
     leaderWithin = CALL_TIMEOUT;
     process.leader = "http://127.0.0.1:1";
-    vertx.setTimer(100, timer -> process.serving = true);
+    vertx.setTimer(100, _ -> process.serving = true);
     assertThat(ask(HttpMethod.PUT, "/apis/x", Buffer.buffer("{}")).code()).isEqualTo(202);
   }
 
@@ -159,7 +159,7 @@ class LeaderForwardingTest {
   @Test
   void aLeaderThatIsCutOffHoldsNoRequestForEver() throws Exception {
     answerWithin = BRIEF;
-    process.leader = serve(request -> {});
+    process.leader = serve(_ -> {});
 
     WholeAnswer answer = ask(HttpMethod.GET, "/apis/x", null);
 
@@ -170,14 +170,14 @@ class LeaderForwardingTest {
   @Test
   void aWriteToALostLeaderEndsWhenThisProcessTakesOver() throws Exception {
     answerWithin = Duration.ofHours(1);
-    process.leader = serve(request -> process.serving = true);
+    process.leader = serve(_ -> process.serving = true);
 
     assertThat(ask(HttpMethod.POST, "/apis/x", Buffer.buffer("{}")).code()).isEqualTo(504);
   }
 
   @Test
   void aWatchAtALostLeaderEndsWhenAnotherProcessTakesOver() throws Exception {
-    String successor = serve(request -> {});
+    String successor = serve(_ -> {});
     process.leader =
         serve(
             request -> {
@@ -206,7 +206,7 @@ class LeaderForwardingTest {
         serve(
             request -> {
               request.response().setChunked(true).writeHead();
-              vertx.setTimer(2_500, timer -> request.response().end("event"));
+              vertx.setTimer(2_500, _ -> request.response().end("event"));
             });
 
     // On a busy machine, even the head may miss the limit.

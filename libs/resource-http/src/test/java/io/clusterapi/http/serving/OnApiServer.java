@@ -41,7 +41,7 @@ abstract class OnApiServer {
 
   private static final DescribedAnswers DESCRIBED =
       new DescribedAnswers(
-          new OpenApi(Kinds.all(), new Discovery(Kinds.all()).addEvents(), path -> true).whole());
+          new OpenApi(Kinds.all(), new Discovery(Kinds.all()).addEvents(), _ -> true).whole());
 
   final ApiServer server = new ApiServer(Kinds.all());
   final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -56,7 +56,7 @@ class SilentWatcherTest {
   @Test
   void littleIsOnItsWayToAWatcherThatDoesNotRead() throws Exception {
     int objects = 12;
-    try (Socket watcher = watch()) {
+    try (Socket _ = watch()) {
       await().until(() -> server.store().watcherCount() == 1);
       for (int i = 0; i < objects; i++) {
         ConfigMap map =

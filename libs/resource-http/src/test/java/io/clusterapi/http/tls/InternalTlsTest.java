@@ -106,7 +106,7 @@ class InternalTlsTest {
 
   @Test
   void withoutSettingsNothingIsEncryptedAndEverybodyAdmitted() throws Exception {
-    int port = serve(new InternalTls(key -> Optional.empty()));
+    int port = serve(new InternalTls(_ -> Optional.empty()));
     assertThat(ask(vertx.createHttpClient(options()), port)).isEqualTo(200);
   }
 

@@ -80,7 +80,7 @@ public final class Cidrs {
       // The pattern excludes host names, so this call looks nothing up.
       InetAddress.getByName(address);
       return true;
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return false;
     }
   }

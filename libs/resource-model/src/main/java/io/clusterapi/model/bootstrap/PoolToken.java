@@ -21,7 +21,7 @@ public record PoolToken(String dataSecretName, Instant expiresAt) {
           .filter(value -> value.startsWith(prefix))
           .map(value -> Instant.parse(value.substring(prefix.length())))
           .map(time -> new PoolToken(dataSecretName, time));
-    } catch (DateTimeParseException edited) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }

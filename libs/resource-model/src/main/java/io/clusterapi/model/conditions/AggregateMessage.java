@@ -32,7 +32,7 @@ final class AggregateMessage {
       // the message within its kind.
       byMessage.computeIfAbsent(reported.message(), Group::new).add(reported);
       byKind
-          .computeIfAbsent(reported.source().kind(), kind -> new LinkedHashMap<>())
+          .computeIfAbsent(reported.source().kind(), _ -> new LinkedHashMap<>())
           .computeIfAbsent(reported.message(), Group::new)
           .add(reported);
     }

@@ -59,7 +59,7 @@ public final class Fault {
     if (broken.isEmpty()) {
       return Optional.empty();
     }
-    Source first = broken.get(0);
+    Source first = broken.getFirst();
     int count = broken.stream().mapToInt(Source::count).sum();
     String others = count == 1 ? "" : " (and " + (count - 1) + " more)";
     String cause =

@@ -34,6 +34,6 @@ public record Source(
 
   /** The first name. */
   public String name() {
-    return firstNames.get(0);
+    return firstNames.getFirst();
   }
 }

@@ -30,7 +30,7 @@ final class Base64Data {
     try {
       byte[] bytes = Base64.getDecoder().decode(text.replace("\n", "").replace("\r", ""));
       return Base64.getEncoder().encodeToString(bytes);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return text;
     }
   }

@@ -96,7 +96,7 @@ final class ClusterClassConversion {
                 reference.retain("apiVersion", "kind", "name");
               }
             },
-            scope -> {}),
+            _ -> {}),
         move(at + "ref", at + "templateRef"));
   }
 
@@ -130,7 +130,7 @@ final class ClusterClassConversion {
                     template.retain("apiVersion", "kind", "name");
                   }
                 },
-                scope -> {})),
+                _ -> {})),
         move("machineHealthCheck.enable", "healthCheck.enabled"),
         move(
             "machineHealthCheck.unhealthyConditions", "healthCheck.checks.unhealthyNodeConditions"),

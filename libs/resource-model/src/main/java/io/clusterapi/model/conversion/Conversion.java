@@ -32,7 +32,7 @@ public final class Conversion {
     all.forEach(
         pair ->
             PAIRS
-                .computeIfAbsent(key(pair.group(), pair.kind()), any -> new ArrayList<>())
+                .computeIfAbsent(key(pair.group(), pair.kind()), _ -> new ArrayList<>())
                 .add(pair));
   }
 
@@ -156,7 +156,7 @@ public final class Conversion {
     return pairs.stream()
         .filter(pair -> pair.olderApiVersion().equals(wanted))
         .findFirst()
-        .orElse(pairs.get(0));
+        .orElse(pairs.getFirst());
   }
 
   private static String key(String group, String kind) {

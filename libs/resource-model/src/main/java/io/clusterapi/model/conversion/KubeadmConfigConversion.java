@@ -105,7 +105,7 @@ final class KubeadmConfigConversion {
                 "patches")),
         each(
             "diskSetup.partitions",
-            special(KubeadmConfigConversion::layoutOrPartitions, scope -> {})),
+            special(KubeadmConfigConversion::layoutOrPartitions, _ -> {})),
         dropIfEmpty(
             "clusterConfiguration",
             "initConfiguration",

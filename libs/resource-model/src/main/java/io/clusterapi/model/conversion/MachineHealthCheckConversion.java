@@ -28,7 +28,7 @@ final class MachineHealthCheckConversion {
                   seconds("nodeStartupTimeout", "checks.nodeStartupTimeoutSeconds"),
                   move("maxUnhealthy", "remediation.triggerIf.unhealthyLessThanOrEqualTo"),
                   move("unhealthyRange", "remediation.triggerIf.unhealthyInRange"),
-                  special(MachineHealthCheckConversion::nameAndKind, scope -> {}),
+                  special(MachineHealthCheckConversion::nameAndKind, _ -> {}),
                   move("remediationTemplate", "remediation.templateRef"),
                   dropIfEmpty("remediation.templateRef", "remediation")),
               within(

@@ -39,7 +39,7 @@ final class OlderConditions {
     }
 
     static Reason error(String word) {
-      return new Reason(word, SEVERITIES.get(0), null);
+      return new Reason(word, SEVERITIES.getFirst(), null);
     }
 
     /** For cases where v1beta1 has False and v1beta2 has Unknown. */
@@ -98,7 +98,7 @@ final class OlderConditions {
     if (known.isEmpty()) {
       return this;
     }
-    String source = known.stream().filter(this::isTrue).findFirst().orElse(known.get(0));
+    String source = known.stream().filter(this::isTrue).findFirst().orElse(known.getFirst());
     JsonNode found = current(source).orElseThrow();
     boolean busy = isTrue(source);
     return add(

@@ -40,7 +40,7 @@ final class OlderPath {
   /** The path in the older version; the same path if the field did not move. */
   String of(String path) {
     List<String> segments = segments(path);
-    if (segments.isEmpty() || segments.get(0).equals("metadata")) {
+    if (segments.isEmpty() || segments.getFirst().equals("metadata")) {
       return path;
     }
     JsonNode value = at(stored, segments);
@@ -70,11 +70,11 @@ final class OlderPath {
       List<String> differences = new ArrayList<>();
       try {
         differences(before, shown(changed), "", differences);
-      } catch (ConversionRefused e) {
+      } catch (ConversionRefused _) {
         continue; // the field cannot have a value of this type
       }
       if (!differences.isEmpty()) {
-        return Optional.of(differences.get(0));
+        return Optional.of(differences.getFirst());
       }
     }
     return Optional.empty();
@@ -189,7 +189,7 @@ final class OlderPath {
       }
       parent = next;
     }
-    String last = segments.get(segments.size() - 1);
+    String last = segments.getLast();
     if (parent instanceof ObjectNode owner) {
       owner.set(last, value);
       return true;

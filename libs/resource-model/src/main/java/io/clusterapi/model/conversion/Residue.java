@@ -177,7 +177,7 @@ final class Residue {
       }
       return Optional.of(
           data.has(RESTORE) ? read(data) : between(convertBack.apply(data.deepCopy()), data));
-    } catch (JsonProcessingException | IllegalArgumentException | ConversionRefused e) {
+    } catch (JsonProcessingException | IllegalArgumentException | ConversionRefused _) {
       // Anyone can edit the annotation. A broken one is ignored, so that the object stays usable.
       return Optional.empty();
     }

@@ -30,7 +30,7 @@ public final class Steps {
 
   /** Moves a value. */
   public static Step move(String from, String to) {
-    return moveMapped(from, to, (scope, value) -> value, UnaryOperator.identity());
+    return moveMapped(from, to, (_, value) -> value, UnaryOperator.identity());
   }
 
   /**
@@ -98,7 +98,7 @@ public final class Steps {
             }
           }
         },
-        scope -> {});
+        _ -> {});
   }
 
   /** Drops fields that the older version lacks. */
@@ -130,7 +130,7 @@ public final class Steps {
             }
           }
         },
-        scope -> {});
+        _ -> {});
   }
 
   private static boolean saysNothing(JsonNode value) {
@@ -156,13 +156,13 @@ public final class Steps {
             }
           }
         },
-        scope -> {});
+        _ -> {});
   }
 
   /** Shows another value in place of one that the older version lacks. */
   public static Step shownAs(String path, String stored, String shown) {
     return step(
-        scope -> {},
+        _ -> {},
         scope -> {
           JsonNode value = scope.get(path);
           if (value != null && value.asText().equals(stored)) {

@@ -38,7 +38,7 @@ public final class Trees {
   }
 
   private static JsonNode take(ObjectNode node, List<String> segments) {
-    String first = segments.get(0);
+    String first = segments.getFirst();
     if (segments.size() == 1) {
       return present(node.remove(first));
     }
@@ -69,7 +69,7 @@ public final class Trees {
         return false;
       }
     }
-    current.set(segments.get(segments.size() - 1), value);
+    current.set(segments.getLast(), value);
     return true;
   }
 

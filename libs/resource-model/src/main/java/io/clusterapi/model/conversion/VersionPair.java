@@ -67,7 +67,7 @@ public record VersionPair(
       }
       Residue.between(back, source).annotate(written);
       return Optional.of(written);
-    } catch (ConversionRefused refused) {
+    } catch (ConversionRefused _) {
       return Optional.empty();
     }
   }

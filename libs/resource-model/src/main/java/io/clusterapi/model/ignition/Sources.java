@@ -28,7 +28,7 @@ final class Sources {
     try {
       String scheme = String.valueOf(new URI(url).getScheme());
       return SCHEMES.contains(scheme) || (!version3 && scheme.equals("oem"));
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return false;
     }
   }

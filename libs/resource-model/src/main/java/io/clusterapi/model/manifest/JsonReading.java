@@ -68,7 +68,7 @@ final class JsonReading {
       return YamlReading.read(text, limits, strictness);
     } catch (ManifestTooLarge e) {
       throw e;
-    } catch (ManifestInvalid notYaml) {
+    } catch (ManifestInvalid _) {
       String problem = notJson.getOriginalMessage();
       throw new ManifestInvalid(
           document,

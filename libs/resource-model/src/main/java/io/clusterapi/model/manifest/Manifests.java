@@ -49,9 +49,9 @@ public final class Manifests {
   public static List<ManifestObject> readBody(byte[] input, Limits limits) {
     List<Document> documents = parse(decode(input, limits), limits, Strictness.STRICT);
     if (documents.size() == 1
-        && documents.get(0).root() instanceof ObjectNode object
+        && documents.getFirst().root() instanceof ObjectNode object
         && (isUnset(object.path("apiVersion")) || isUnset(object.path("kind")))) {
-      return List.of(new ManifestObject(documents.get(0).index(), object));
+      return List.of(new ManifestObject(documents.getFirst().index(), object));
     }
     return objectsOf(documents, Strictness.STRICT);
   }
@@ -95,7 +95,7 @@ public final class Manifests {
     if (documents.size() > 1) {
       throw new ManifestInvalid(2, 0, 0, "expected one value, found several documents");
     }
-    return documents.isEmpty() ? NullNode.getInstance() : documents.get(0).root();
+    return documents.isEmpty() ? NullNode.getInstance() : documents.getFirst().root();
   }
 
   private static ManifestTooLarge tooLarge(int size, Limits limits) {

@@ -89,7 +89,7 @@ final class TabSkippingScanner implements Scanner {
   private <T> T withPosition(Supplier<T> step) {
     try {
       return step.get();
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw new ScannerException(
           "while scanning an escape sequence in a double-quoted scalar",
           null,

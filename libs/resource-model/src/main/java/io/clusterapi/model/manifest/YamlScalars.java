@@ -61,7 +61,7 @@ final class YamlScalars {
       try {
         return TextNode.valueOf(
             new String(Base64.getMimeDecoder().decode(text), StandardCharsets.UTF_8));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw invalid.apply("!!binary must be followed by base64");
       }
     }
@@ -104,7 +104,7 @@ final class YamlScalars {
       return value.bitLength() < Long.SIZE
           ? JSON.numberNode(value.longValue())
           : JSON.numberNode(value);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw invalid.apply("!!int must be followed by a whole number");
     }
   }
@@ -116,7 +116,7 @@ final class YamlScalars {
       if (!Double.isInfinite(value) && !Double.isNaN(value)) {
         return JSON.numberNode(value);
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // includes .inf and .nan, which JSON lacks
     }
     throw invalid.apply("this number cannot be represented in JSON: quote it if it is text");

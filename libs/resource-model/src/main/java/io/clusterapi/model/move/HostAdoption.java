@@ -56,7 +56,7 @@ public record HostAdoption(
 
   public HostAdoption refuseAll(String why) {
     return examine(
-        host -> {
+        _ -> {
           throw new Refused(why);
         });
   }

@@ -21,7 +21,7 @@ public final class CertificateEnds {
       String[] parts = entry.split("=", 2);
       try {
         ends.put(parts[0], Instant.parse(parts[parts.length - 1]));
-      } catch (DateTimeParseException e) {
+      } catch (DateTimeParseException _) {
         // There is no annotation, or an older release has let a user write it.
       }
     }

@@ -35,7 +35,7 @@ public final class CertificateRenewal {
           .map(OffsetDateTime::parse)
           .filter(date -> date.getYear() >= 0 && date.getYear() <= 9999)
           .map(OffsetDateTime::toInstant);
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }

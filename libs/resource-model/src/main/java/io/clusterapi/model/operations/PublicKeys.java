@@ -35,7 +35,7 @@ public final class PublicKeys {
       return Optional.of(
           KeyFactory.getInstance(algorithm)
               .generatePublic(new X509EncodedKeySpec(Base64.getMimeDecoder().decode(base64))));
-    } catch (GeneralSecurityException | RuntimeException e) {
+    } catch (GeneralSecurityException | RuntimeException _) {
       // Native providers throw unchecked exceptions for a damaged key.
       return Optional.empty();
     }

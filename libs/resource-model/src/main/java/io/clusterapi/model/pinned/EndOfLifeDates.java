@@ -62,7 +62,7 @@ public final class EndOfLifeDates {
     }
     try {
       dates.put(key(service, parts.group(2)), LocalDate.parse(parts.group(3)));
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       throw reject(entry, "write a valid calendar date as YEAR-MONTH-DAY");
     }
   }

@@ -22,7 +22,7 @@ public final class VersionWarnings {
     return Optional.ofNullable(Semver.coerce(version))
         .filter(parsed -> BY_MINOR.compare(parsed, NEWEST) > 0)
         .map(
-            parsed ->
+            _ ->
                 ("Kubernetes %s is newer than v%d.%d, the newest version known to this release; its"
                         + " kubeadm and add-ons may not work, so try it on a test cluster first")
                     .formatted(version, NEWEST.getMajor(), NEWEST.getMinor()));

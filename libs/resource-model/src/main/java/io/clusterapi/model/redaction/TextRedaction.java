@@ -181,8 +181,8 @@ public final class TextRedaction {
       } else if (line.contains("-----END ")) {
         while (!inside
             && !kept.isEmpty()
-            && BASE64_LINE.matcher(kept.get(kept.size() - 1)).matches()) {
-          kept.remove(kept.size() - 1);
+            && BASE64_LINE.matcher(kept.getLast()).matches()) {
+          kept.removeLast();
         }
         inside = false;
       } else if (!inside || !BASE64_LINE.matcher(line).matches()) {

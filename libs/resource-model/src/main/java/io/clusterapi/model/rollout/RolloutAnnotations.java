@@ -66,7 +66,7 @@ public final class RolloutAnnotations {
       return text == null
           ? Optional.empty()
           : Optional.ofNullable(Mapper.json().readValue(text, type));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       // An older release has let a user write it. Its planner writes it again.
       return Optional.empty();
     }
@@ -82,7 +82,7 @@ public final class RolloutAnnotations {
     }
     Map<String, String> annotations = new LinkedHashMap<>(stored == null ? Map.of() : stored);
     annotations.compute(
-        key, (same, old) -> value == null ? null : Mapper.valueToTree(value).toString());
+        key, (_, _) -> value == null ? null : Mapper.valueToTree(value).toString());
     object.getMetadata().setAnnotations(annotations);
   }
 }

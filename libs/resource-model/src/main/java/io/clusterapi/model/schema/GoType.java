@@ -140,7 +140,7 @@ public enum GoType {
   static Optional<OffsetDateTime> readTime(String text) {
     try {
       return Optional.of(OffsetDateTime.parse(text));
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }

@@ -88,7 +88,7 @@ public final class ObjectSchema {
 
   /** Sets the schema's defaults in absent fields. Changes the object. */
   public void applyDefaults(ObjectNode object) {
-    applyDefaults(object, value -> {});
+    applyDefaults(object, _ -> {});
   }
 
   /** Shows each default to the meter before it is copied. The meter may throw an exception. */

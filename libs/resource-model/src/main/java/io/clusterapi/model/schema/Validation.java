@@ -180,7 +180,7 @@ final class Validation {
         errors.report(
             () ->
                 FieldError.duplicate(
-                    element.field(schema.listMapKeys.get(0)).toString(), keys.get(0)));
+                    element.field(schema.listMapKeys.getFirst()).toString(), keys.getFirst()));
       }
     }
   }
@@ -232,7 +232,7 @@ final class Validation {
     } else if (format.equals("byte")) {
       try {
         Base64.getDecoder().decode(text);
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         // The decoder's own message would quote the value.
         errors.report(
             () -> FieldError.invalid(path.toString(), value, "must be base64").withoutValue());

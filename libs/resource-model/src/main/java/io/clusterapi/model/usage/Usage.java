@@ -74,7 +74,7 @@ public record Usage(Need need, String namespace, String cluster, Predicate<Using
               cluster -> cluster.name().equals(member) || cluster.references().contains(self)));
     }
     return switch (kind.kind()) {
-      case "Namespace" -> Optional.of(new Usage(Need.NAMESPACE, name, "", any -> true));
+      case "Namespace" -> Optional.of(new Usage(Need.NAMESPACE, name, "", _ -> true));
       case "Secret" -> ofMember(Need.KEYS, namespace, findKeyOwner(name));
       case "MachineHealthCheck" -> ofMember(Need.SAFEGUARD, namespace, member);
       // A Cluster of another namespace names its policy, and so stays held without it.

@@ -46,7 +46,7 @@ public final class UsageMarks {
     }
     if (waits) {
       annotations.put(USED_BY, user.get());
-      annotations.computeIfPresent(LAST_APPLIED, (key, manifest) -> outdate(manifest));
+      annotations.computeIfPresent(LAST_APPLIED, (_, manifest) -> outdate(manifest));
     } else {
       annotations.remove(USED_BY);
     }

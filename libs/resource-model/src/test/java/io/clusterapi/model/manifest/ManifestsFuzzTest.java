@@ -45,7 +45,7 @@ class ManifestsFuzzTest {
     try {
       Manifests.read("apiVersion: v1\nkind: A\nx: " + bomb, Limits.DEFAULT);
       Manifests.read(bomb, Limits.DEFAULT);
-    } catch (ManifestInvalid expected) {
+    } catch (ManifestInvalid _) {
       refused = true;
     }
     if (!refused) {
@@ -56,7 +56,7 @@ class ManifestsFuzzTest {
       began = System.nanoTime();
       try {
         Manifests.read(bomb, Limits.DEFAULT);
-      } catch (ManifestInvalid expected) {
+      } catch (ManifestInvalid _) {
         // the same as before
       }
       if (System.nanoTime() - began > AT_ONCE.toNanos()) {

@@ -27,7 +27,7 @@ class ManifestsTest {
 
     assertThat(objects).extracting(ManifestObject::name).containsExactly("a", "b");
     assertThat(objects).extracting(ManifestObject::documentIndex).containsExactly(1, 3);
-    assertThat(objects.get(0).kind()).isEqualTo("ConfigMap");
+    assertThat(objects.getFirst().kind()).isEqualTo("ConfigMap");
   }
 
   @Test
@@ -92,7 +92,7 @@ class ManifestsTest {
         "08|\"08\""
       })
   void scalarsMeanWhatTheyMeanToKubernetes(String yaml, String json) throws Exception {
-    JsonNode value = read(HEAD + "data: " + yaml + "\n").get(0).tree().get("data");
+    JsonNode value = read(HEAD + "data: " + yaml + "\n").getFirst().tree().get("data");
 
     assertThat(value).hasToString(new ObjectMapper().readTree(json).toString());
   }
@@ -100,7 +100,7 @@ class ManifestsTest {
   @Test
   void keepsNullsAndTurnsKeysIntoText() {
     JsonNode tree =
-        read(HEAD + "selector:\n  matchLabels: null\nports: {80: http, true: t}\n").get(0).tree();
+        read(HEAD + "selector:\n  matchLabels: null\nports: {80: http, true: t}\n").getFirst().tree();
 
     assertThat(tree.at("/selector/matchLabels").isNull()).isTrue();
     assertThat(tree.get("ports")).hasToString("{\"80\":\"http\",\"true\":\"t\"}");
@@ -108,14 +108,14 @@ class ManifestsTest {
 
   @Test
   void explicitKeysOverrideMergeKeys() {
-    JsonNode tree = read(HEAD + "base: &b {x: 1, y: 2}\nd:\n  <<: *b\n  y: 3\n").get(0).tree();
+    JsonNode tree = read(HEAD + "base: &b {x: 1, y: 2}\nd:\n  <<: *b\n  y: 3\n").getFirst().tree();
 
     assertThat(tree.get("d")).hasToString("{\"y\":3,\"x\":1}");
   }
 
   @Test
   void aSharedAnchorIsCopiedEachTime() {
-    JsonNode tree = read(HEAD + "a: &v [1]\nb: *v\n").get(0).tree();
+    JsonNode tree = read(HEAD + "a: &v [1]\nb: *v\n").getFirst().tree();
 
     assertThat(tree.get("b")).isEqualTo(tree.get("a")).isNotSameAs(tree.get("a"));
   }
@@ -233,7 +233,7 @@ class ManifestsTest {
 
   @Test
   void anEndlessNumberIsNotParsedDigitByDigit() {
-    assertThat(read(HEAD + "x: " + "1".repeat(300) + "\n").get(0).tree().get("x").isDouble())
+    assertThat(read(HEAD + "x: " + "1".repeat(300) + "\n").getFirst().tree().get("x").isDouble())
         .isTrue();
   }
 

@@ -41,7 +41,7 @@ class YamlRoundTripTest {
     JsonNode object = Mapper.json().createObjectNode().put(text, text);
     try {
       return Manifests.value(Mapper.toYaml(object), Limits.DEFAULT).equals(object);
-    } catch (ManifestInvalid e) {
+    } catch (ManifestInvalid _) {
       return false;
     }
   }

@@ -73,8 +73,8 @@ class MaintenanceCalendarTest {
   void aWindowMayOpenAtAnHourOfOneDigitAndLastDays() {
     MaintenanceWindow object = object("UTC");
     object.getSpec().windows.add(window(List.of("Sat"), 0, 1));
-    object.getSpec().windows.get(0).start = "2:00";
-    object.getSpec().windows.get(0).duration = "1d12h";
+    object.getSpec().windows.getFirst().start = "2:00";
+    object.getSpec().windows.getFirst().duration = "1d12h";
     MaintenanceCalendar calendar = MaintenanceCalendar.of(List.of(object));
 
     Instant opening = calendar.nextOpening(Instant.parse("2027-01-04T00:00:00Z"));

@@ -85,7 +85,7 @@ final class CelCost implements CelEvaluationListener {
         expression.call().args().forEach(argument -> operands.add(argument.id()));
       }
       if (!operands.isEmpty() && !LAZY.contains(function)) {
-        calls.put(operands.get(operands.size() - 1), new Call(expression.id(), function, operands));
+        calls.put(operands.getLast(), new Call(expression.id(), function, operands));
       }
     }
     return calls;

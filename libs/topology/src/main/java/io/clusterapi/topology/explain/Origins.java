@@ -201,7 +201,7 @@ public final class Origins {
 
   private static List<ObjectNode> replay(PatchedTemplate source) {
     List<ObjectNode> versions = new ArrayList<>(List.of(source.start()));
-    source.steps().forEach(step -> versions.add(step.applyTo(versions.get(versions.size() - 1))));
+    source.steps().forEach(step -> versions.add(step.applyTo(versions.getLast())));
     return versions;
   }
 
@@ -213,7 +213,7 @@ public final class Origins {
               field ->
                   field.getValue().equals(value)
                       && withoutIndexes(field.getKey()).equals(withoutIndexes(path)));
-    } catch (ConversionRefused halfPatched) {
+    } catch (ConversionRefused _) {
       return false;
     }
   }

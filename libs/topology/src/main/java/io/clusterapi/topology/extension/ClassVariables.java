@@ -75,8 +75,8 @@ public final class ClassVariables {
     for (StatusVariable shown : listShown(clusterClass)) {
       ClusterClassSpec.Variable variable = new ClusterClassSpec.Variable();
       variable.name = shown.name;
-      variable.required = shown.definitions.get(0).required;
-      variable.schema = shown.definitions.get(0).schema;
+      variable.required = shown.definitions.getFirst().required;
+      variable.schema = shown.definitions.getFirst().schema;
       variables.putIfAbsent(shown.name, variable);
     }
     spec.variables = List.copyOf(variables.values());

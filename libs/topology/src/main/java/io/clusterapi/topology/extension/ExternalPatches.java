@@ -81,7 +81,7 @@ public final class ExternalPatches {
       Call call =
           open.computeIfAbsent(
               patch.name,
-              name ->
+              _ ->
                   newCall(
                       patch, patch.external.generatePatchesExtension, Hook.GeneratePatches, item));
       addItem(call, item).put("uid", item.uid());
@@ -143,7 +143,7 @@ public final class ExternalPatches {
     addItem(
         validations.computeIfAbsent(
             patch.name,
-            name ->
+            _ ->
                 newCall(
                     patch, patch.external.validateTopologyExtension, Hook.ValidateTopology, item)),
         item);

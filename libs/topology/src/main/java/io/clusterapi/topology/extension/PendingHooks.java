@@ -100,7 +100,7 @@ public final class PendingHooks {
   /** An empty value removes the annotation. */
   private void annotate(String key, String value) {
     Map<String, String> annotations = annotations();
-    annotations.compute(key, (same, old) -> value.isEmpty() ? null : value);
+    annotations.compute(key, (_, _) -> value.isEmpty() ? null : value);
     cluster.getMetadata().setAnnotations(annotations);
   }
 }

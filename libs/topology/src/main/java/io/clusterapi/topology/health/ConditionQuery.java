@@ -36,7 +36,7 @@ public record ConditionQuery(
         arguments.get(0),
         arguments.get(1),
         arguments.size() == (timed ? 4 : 3) ? Optional.of(arguments.get(2)) : Optional.empty(),
-        timed ? Optional.of(parseDuration(arguments.get(arguments.size() - 1))) : Optional.empty());
+        timed ? Optional.of(parseDuration(arguments.getLast())) : Optional.empty());
   }
 
   static void requireStatus(String status) {

@@ -116,7 +116,7 @@ public final class HealthExpression {
     Optional<String> status = findLiteral(arguments.get(1));
     status.ifPresent(ConditionQuery::requireStatus);
     if (node.call().function().equals(HAS_SINCE)) {
-      findLiteral(arguments.get(arguments.size() - 1)).ifPresent(ConditionQuery::parseDuration);
+      findLiteral(arguments.getLast()).ifPresent(ConditionQuery::parseDuration);
     }
     if (subject.isPresent() && type.isPresent() && status.isPresent()) {
       interests.add(new Interest(subject.get(), type.get(), status.get()));

@@ -53,8 +53,8 @@ public final class HealthExpressionRules {
     try {
       BoundedCel.spendOnCompilation(text, budget);
       HealthExpression expression = HealthExpression.compile(text);
-      expression.evaluate(query -> false, budget);
-      expression.evaluate(query -> true, budget);
+      expression.evaluate(_ -> false, budget);
+      expression.evaluate(_ -> true, budget);
       return Optional.empty();
     } catch (CelFailure e) {
       return Optional.of(

@@ -115,7 +115,7 @@ public final class ObjectExpression {
   private void rejectNestedOptionals() throws CelFailure {
     for (CelExpr node : nodes()) {
       if (node.callOrDefault().function().equals("_?._")
-          && program.tree().getType(node.call().args().get(0).id()).orElseThrow()
+          && program.tree().getType(node.call().args().getFirst().id()).orElseThrow()
               instanceof OptionalType) {
         throw new CelFailure(
             "write .? only once in a path, since it also applies to the fields that follow, as in"
@@ -130,7 +130,7 @@ public final class ObjectExpression {
       String parser = PARSERS.get(node.callOrDefault().function());
       if (parser != null) {
         List<CelExpr> arguments = node.call().args();
-        CelConstant last = arguments.get(arguments.size() - 1).constantOrDefault();
+        CelConstant last = arguments.getLast().constantOrDefault();
         if (last.getKind() == CelConstant.Kind.STRING_VALUE) {
           CEL.compile(parser)
               .evaluate(Map.of("object", Map.of("text", last.stringValue())), budget);
@@ -143,7 +143,7 @@ public final class ObjectExpression {
   private void tryOut(Budget budget) {
     try {
       test(Mapper.json().createObjectNode(), budget);
-    } catch (CelFailure absentField) {
+    } catch (CelFailure _) {
       // A real object may have the field.
     }
   }

@@ -81,7 +81,7 @@ final class GeneratedPatch {
   private static JsonNode decode(Patch patch, String field, String base64) {
     try {
       return Mapper.json().readTree(Base64.getDecoder().decode(base64));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       throw new PatchFailure(patch.name, field, "items[].patch: expected JSON in Base64", null);
     }
   }

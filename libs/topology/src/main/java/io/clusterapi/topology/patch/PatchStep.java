@@ -35,7 +35,7 @@ public record PatchStep(
         operation.set("value", value.deepCopy());
       }
       return (ObjectNode) JsonPatch.apply(operations, source);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // The library's message quotes values of the template.
       throw new PatchFailure(
           patch,

@@ -78,7 +78,7 @@ public record ControlPlaneFacts(
     }
     return listed.stream()
         .filter(known -> isSameMinor(known, version))
-        .reduce((older, newer) -> newer)
+        .reduce((_, newer) -> newer)
         .orElseGet(() -> "v" + UpgradeVersions.coerce(version));
   }
 

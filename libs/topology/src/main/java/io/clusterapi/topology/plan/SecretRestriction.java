@@ -54,7 +54,7 @@ public record SecretRestriction(String input, String writer) {
             .filter(old -> Metadata.name(old).equals(Metadata.name(planned)))
             .anyMatch(old -> specWithoutReplicas(old).equals(specWithoutReplicas(planned)));
     if (!unchanged) {
-      UsedObject secret = findSecrets(planned).get(0);
+      UsedObject secret = findSecrets(planned).getFirst();
       throw new TopologyFailure(
           ("%s %s references %s %s/%s, but %s was changed by \"%s\", who lacks permission to read"
                   + " Secrets in that namespace; a user with that permission can review the change"

@@ -49,7 +49,7 @@ public final class TopologyHold {
    */
   private record Part(ObjectNode stored, List<ObjectNode> desired) {
     ObjectNode owner() {
-      return desired.get(0);
+      return desired.getFirst();
     }
 
     String token() {
@@ -365,7 +365,7 @@ public final class TopologyHold {
   /** As the owners compute their targets. */
   private static String fingerprint(List<ObjectNode> objects) {
     List<String> each = objects.stream().map(ReplacingFields::fingerprint).toList();
-    return each.size() == 1 ? each.get(0) : ReplacingFields.combine(each);
+    return each.size() == 1 ? each.getFirst() : ReplacingFields.combine(each);
   }
 
   private static boolean isWorkers(ObjectNode object) {

@@ -173,7 +173,7 @@ record UpgradePlanner(
     }
     String version =
         switch (state) {
-          case STARTING_STEP -> plans.controlPlane().get(0);
+          case STARTING_STEP -> plans.controlPlane().getFirst();
           case CORRECTING -> correction.orElseThrow();
           case UP_TO_DATE,
               PROVISIONING,
@@ -199,7 +199,7 @@ record UpgradePlanner(
       return Optional.empty();
     }
     if (!controlPlane.initialized()) {
-      return Optional.of(target).filter(version -> targetMinor == stepMinor);
+      return Optional.of(target).filter(_ -> targetMinor == stepMinor);
     }
     if (!controlPlane.isUpgrading()) {
       return Optional.empty();
@@ -220,7 +220,7 @@ record UpgradePlanner(
         ? Optional.empty()
         : classVersions.stream()
             .filter(listed -> UpgradeVersions.minor(listed) == stepMinor)
-            .reduce((older, newer) -> newer);
+            .reduce((_, newer) -> newer);
   }
 
   private ControlPlaneState controlPlaneState(UpgradePlans plans) {
@@ -233,7 +233,7 @@ record UpgradePlanner(
     if (!controlPlane.initialized()) {
       return ControlPlaneState.PROVISIONING;
     }
-    if (!plans.workers().isEmpty() && plans.workers().get(0).equals(controlPlane.version())) {
+    if (!plans.workers().isEmpty() && plans.workers().getFirst().equals(controlPlane.version())) {
       return ControlPlaneState.WAITING_FOR_WORKERS_TO_START;
     }
     return workers.stream().anyMatch(WorkersFacts::upgrading)
@@ -243,7 +243,7 @@ record UpgradePlanner(
 
   private Map<String, Step> workerSteps(
       ControlPlaneState controlPlaneState, UpgradePlans plans, boolean held) {
-    String next = plans.workers().isEmpty() ? target : plans.workers().get(0);
+    String next = plans.workers().isEmpty() ? target : plans.workers().getFirst();
     boolean mayStart =
         !held
             && controlPlane.initialized()

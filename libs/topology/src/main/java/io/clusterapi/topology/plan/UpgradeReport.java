@@ -33,7 +33,7 @@ record UpgradeReport(
             && upgrading().isEmpty()
             && entries(WorkersState.PENDING).isEmpty();
     return onlyDeferred
-        ? entries(WorkersState.DEFERRED).get(0).kind().kind() + "sUpgradeDeferred"
+        ? entries(WorkersState.DEFERRED).getFirst().kind().kind() + "sUpgradeDeferred"
         : "ClusterUpgrading";
   }
 

@@ -26,7 +26,7 @@ final class UpgradeVersions {
    * @param classVersions versions that the class lists; empty allows one minor version at a time
    */
   static Router routeThrough(List<String> classVersions, String wanted) {
-    return (controlPlane, workers) ->
+    return (controlPlane, _) ->
         new UpgradeRoute(
             controlPlane.equals(wanted)
                 ? List.of()

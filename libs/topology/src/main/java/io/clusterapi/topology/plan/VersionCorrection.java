@@ -26,7 +26,7 @@ public final class VersionCorrection {
       // The first Machine may be writing its data, so the minor version must stay.
       return UpgradeVersions.minor(wanted) == UpgradeVersions.minor(stored);
     }
-    String oldest = joined.get(0);
+    String oldest = joined.getFirst();
     return !oldest.equals(stored)
         && !UpgradeVersions.parse(wanted).isLowerThan(UpgradeVersions.parse(oldest))
         && findDowngrade(wanted, machines).isEmpty();
@@ -50,7 +50,7 @@ public final class VersionCorrection {
   public static Optional<String> findDowngrade(String wanted, List<Machine> machines) {
     return joinedVersions(machines).stream()
         .filter(version -> UpgradeVersions.minor(version) > UpgradeVersions.minor(wanted))
-        .reduce((older, newer) -> newer)
+        .reduce((_, newer) -> newer)
         .map(
             newest ->
                 ("cannot be downgraded to %s: a control-plane Machine runs %s; set that version or"

@@ -110,7 +110,7 @@ record WorkersPart(
   public Optional<ObjectNode> computeHealthCheck() {
     return HealthChecks.choose(
             topology.healthCheck, definition.healthCheck, path(topology) + ".healthCheck")
-        .filter(contents -> step.state() != UpgradeSteps.WorkersState.CREATION_DEFERRED)
+        .filter(_ -> step.state() != UpgradeSteps.WorkersState.CREATION_DEFERRED)
         .map(
             contents ->
                 ClusterObjects.healthCheck(

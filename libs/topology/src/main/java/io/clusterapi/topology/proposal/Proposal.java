@@ -123,7 +123,7 @@ public final class Proposal {
                         "Apply the class, or correct spec.topology.classRef."));
     List<ClusterClassSpec.Patch> external = ClassVariables.findExternal(spec);
     if (!external.isEmpty()) {
-      throw PlanUnavailable.ofExternal("patch " + external.get(0).name);
+      throw PlanUnavailable.ofExternal("patch " + external.getFirst().name);
     }
     for (TemplateKey template : TemplateKey.allWithInline(spec)) {
       if (template.isForeign()) {
@@ -165,7 +165,7 @@ public final class Proposal {
           TopologyPlanner.planFinalState(cluster, spec, templates, CurrentTopology.of(before)),
           before,
           SecretRestriction.find(inputs));
-    } catch (ExternalPatches.Unanswered e) {
+    } catch (ExternalPatches.Unanswered _) {
       throw PlanUnavailable.ofExternal("upgrade plan");
     } catch (TopologyFailure e) {
       throw refused(e.getMessage());

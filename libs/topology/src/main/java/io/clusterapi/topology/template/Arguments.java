@@ -36,7 +36,7 @@ record Arguments(String function, List<Object> values, int line, Budget budget) 
     if (value instanceof String text) {
       try {
         return Values.number(text).longValue();
-      } catch (NumberFormatException e) {
+      } catch (NumberFormatException _) {
         return 0;
       }
     }
@@ -51,7 +51,7 @@ record Arguments(String function, List<Object> values, int line, Budget budget) 
     if (value instanceof String text) {
       try {
         return text.isEmpty() ? 0 : Double.parseDouble(text.strip());
-      } catch (NumberFormatException e) {
+      } catch (NumberFormatException _) {
         return 0;
       }
     }
@@ -88,7 +88,7 @@ record Arguments(String function, List<Object> values, int line, Budget budget) 
   }
 
   Object last() {
-    return values.get(values.size() - 1);
+    return values.getLast();
   }
 
   TemplateFailure wrong(int i, String wanted) {

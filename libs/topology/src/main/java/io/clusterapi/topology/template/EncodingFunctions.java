@@ -121,7 +121,7 @@ final class EncodingFunctions {
     Budget.requireSize(4L * args.text(0).length());
     try {
       return Values.of(Mapper.json().readTree(args.text(0)));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       // The parser's message quotes the text, which may be secret.
       throw args.failure("expects JSON");
     }
@@ -130,7 +130,7 @@ final class EncodingFunctions {
   private static Object decodeBase64(Arguments args) {
     try {
       return new String(Base64.getDecoder().decode(args.text(0)), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw args.failure("expects base64");
     }
   }

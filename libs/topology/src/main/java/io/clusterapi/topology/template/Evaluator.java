@@ -83,7 +83,7 @@ final class Evaluator {
     budget.measure(value);
     if (value == null
         && pipe.commands().size() == 1
-        && pipe.commands().get(0).values().get(0) instanceof Value.Literal) {
+        && pipe.commands().getFirst().values().getFirst() instanceof Value.Literal) {
       throw new TemplateFailure(pipe.line(), "a template action cannot print the literal nil");
     }
     if (value == null) {
@@ -191,7 +191,7 @@ final class Evaluator {
   }
 
   private Object evaluate(Pipe pipe, Command command, Object dot, boolean piped, Object last) {
-    Value first = command.values().get(0);
+    Value first = command.values().getFirst();
     int line = command.line();
     currentLine = line;
     budget.spend(Budget.STEP);
@@ -299,8 +299,8 @@ final class Evaluator {
   }
 
   private static String describe(Pipe pipe) {
-    Command last = pipe.commands().get(pipe.commands().size() - 1);
-    Value first = last.values().get(0);
+    Command last = pipe.commands().getLast();
+    Value first = last.values().getFirst();
     return describe(first) + (first instanceof Value.Path ? "" : describeInputs(pipe));
   }
 

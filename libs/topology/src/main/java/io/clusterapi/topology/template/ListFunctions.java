@@ -20,12 +20,12 @@ final class ListFunctions {
     functions.addShallow("slice mustSlice", 1, 4, ListFunctions::slice);
     functions.addShallow("list tuple", 0, -1, args -> args.from(0));
     functions.addShallow(
-        "first mustFirst", 1, 1, args -> args.list(0).isEmpty() ? null : args.list(0).get(0));
+        "first mustFirst", 1, 1, args -> args.list(0).isEmpty() ? null : args.list(0).getFirst());
     functions.addShallow(
         "last mustLast",
         1,
         1,
-        args -> args.list(0).isEmpty() ? null : args.list(0).get(args.list(0).size() - 1));
+        args -> args.list(0).isEmpty() ? null : args.list(0).getLast());
     functions.addShallow(
         "rest mustRest",
         1,
@@ -51,7 +51,7 @@ final class ListFunctions {
         2,
         args -> {
           List<Object> list = args.list(0);
-          list.add(0, args.any(1));
+          list.addFirst(args.any(1));
           return list;
         });
     functions.addShallow(

@@ -56,7 +56,7 @@ final class NumberFunctions {
   private static Object octal(Arguments args) {
     try {
       return Long.parseLong(Values.text(args.any(0)), 8);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return 0L;
     }
   }
@@ -78,7 +78,7 @@ final class NumberFunctions {
           .reduce((left, right) -> requireFinite(operator.apply(left, right)))
           .orElseThrow()
           .doubleValue();
-    } catch (ArithmeticException | NumberFormatException e) {
+    } catch (ArithmeticException | NumberFormatException _) {
       throw args.failure("does not return a finite number");
     }
   }

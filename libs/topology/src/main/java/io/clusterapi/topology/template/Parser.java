@@ -260,7 +260,7 @@ final class Parser {
   private static Object number(Token token) {
     try {
       return Values.number(token.text());
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw new TemplateFailure(token.line(), token.text() + " is not a number");
     }
   }

@@ -103,12 +103,12 @@ final class VersionRange {
   private static boolean holds(Arguments args, Matcher condition, Semver version) {
     try {
       return holds(condition, version);
-    } catch (SemverException e) {
+    } catch (SemverException _) {
       throw args.failure(
           "expects version constraints with a valid pre-release, such as \">= 1.33.0-rc.1\", found \""
               + args.text(0)
               + "\"; remove leading zeros and empty parts");
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw args.failure(
           "expects each number in a version's pre-release suffix to have at most 18 digits");
     }

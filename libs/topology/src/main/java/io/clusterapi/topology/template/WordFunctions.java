@@ -92,7 +92,7 @@ final class WordFunctions {
   private static String base(String path) {
     return Arrays.stream(path.split("/", -1))
         .filter(part -> !part.isEmpty())
-        .reduce((first, second) -> second)
+        .reduce((_, second) -> second)
         .orElse(path.isEmpty() ? "." : "/");
   }
 

@@ -58,7 +58,7 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
     return given(group, version)
         .or(() -> image.renamed(group.version(), version))
         // An interrupted upgrade may have left a pool with the new image and the old version.
-        .or(() -> image.renamed(version, version).filter(same -> group.isPool()))
+        .or(() -> image.renamed(version, version).filter(_ -> group.isPool()))
         .orElseThrow(
             () ->
                 new UpgradeRejected(

@@ -27,20 +27,20 @@ public record NextEdits(
    * @param most how many writes the client can take
    */
   static NextEdits of(UpgradeFacts facts, UpgradePlan plan, int most) {
-    Stage last = plan.stages().get(plan.stages().size() - 1);
-    Stage stage = topologyTakesAllSteps(facts, plan) ? last : plan.stages().get(0);
+    Stage last = plan.stages().getLast();
+    Stage stage = topologyTakesAllSteps(facts, plan) ? last : plan.stages().getFirst();
     Map<String, MachineGroup> groups =
         facts.groups().stream().collect(Collectors.toMap(MachineGroup::id, Function.identity()));
     ObjectNode cluster = facts.objects().cluster();
     List<Edit> edits = new ArrayList<>();
-    if (stage.rollouts().get(0).ofTopology() && !facts.declared().equals(stage.version())) {
+    if (stage.rollouts().getFirst().ofTopology() && !facts.declared().equals(stage.version())) {
       Optional<String> pending = RolloutState.pendingTopology(cluster);
       if (pending.isPresent()) {
         return new NextEdits(stage.version(), List.of(), false, pending.get());
       }
       edits.add(UpgradeEdits.ofTopology(cluster, stage));
     }
-    MachineGroup controlPlane = facts.groups().get(0);
+    MachineGroup controlPlane = facts.groups().getFirst();
     Optional<String> addOns =
         RolloutState.addOnProblem(controlPlane.object()).map(problem -> "Add-ons: " + problem);
     boolean controlPlaneDone =

@@ -32,7 +32,7 @@ final class Refusals {
           "This upgrade requires a control plane object, such as a KubeadmControlPlane, to replace"
               + " the control plane's Machines.");
     }
-    MachineGroup controlPlane = MachineGroup.of(facts.objects()).get(0);
+    MachineGroup controlPlane = MachineGroup.of(facts.objects()).getFirst();
     if (controlPlane.version().isEmpty()) {
       throw new UpgradeRejected(
           controlPlane.id() + " has no version yet.",

@@ -117,7 +117,7 @@ public final class UpgradeFacts {
 
   /** The version that the cluster has, or is on its way to. */
   public String declared() {
-    MachineGroup controlPlane = groups().get(0);
+    MachineGroup controlPlane = groups().getFirst();
     // Only the workers of a managed control plane know the patch release.
     return topology()
         .path("version")

@@ -140,11 +140,11 @@ public final class UpgradePlanning {
         requireHealthyControlPlane();
       }
     } else if (versions.isEmpty()
-        || UpgradeRequest.minor(versions.get(0)) > first
+        || UpgradeRequest.minor(versions.getFirst()) > first
         || !facts.topology().isMissingNode()) {
       // Keeps the unfinished upgrade as the first step. Otherwise a later patch release replaces
       // it.
-      versions.add(0, declared);
+      versions.addFirst(declared);
     }
     return versions;
   }
@@ -176,12 +176,12 @@ public final class UpgradePlanning {
     Optional<String> listed =
         facts.classVersions().stream()
             .filter(version -> UpgradeRequest.minor(version) == minor)
-            .reduce((older, newer) -> newer);
+            .reduce((_, newer) -> newer);
     if (listed.isPresent()) {
       return listed.get();
     }
-    String running = facts.groups().get(0).object().at("/status/version").asText();
-    if (facts.groups().get(0).mayBeAhead()
+    String running = facts.groups().getFirst().object().at("/status/version").asText();
+    if (facts.groups().getFirst().mayBeAhead()
         && !running.isEmpty()
         && UpgradeRequest.minor(running) == minor) {
       return running;
@@ -192,10 +192,10 @@ public final class UpgradePlanning {
             ? "To go through a later patch release of that minor version instead, use --via."
             : "To go through a later patch release of that minor version instead, specify it as an"
                 + " intermediate version.";
-    if (facts.groups().get(0).mayBeAhead()
-        && !RolloutState.hasPassed(facts.groups().get(0), first)) {
+    if (facts.groups().getFirst().mayBeAhead()
+        && !RolloutState.hasPassed(facts.groups().getFirst(), first)) {
       notes.add("The cloud must offer %s. %s".formatted(first, choice));
-    } else if (!facts.groups().get(0).isManagedControlPlane()) {
+    } else if (!facts.groups().getFirst().isManagedControlPlane()) {
       notes.add("The intermediate version %s needs a machine image. %s".formatted(first, choice));
     }
     return first;
@@ -212,7 +212,7 @@ public final class UpgradePlanning {
   }
 
   private boolean isUnderWay() {
-    return RolloutState.addOnProblem(facts.groups().get(0).object()).isPresent()
+    return RolloutState.addOnProblem(facts.groups().getFirst().object()).isPresent()
         || facts.groups().stream()
             .anyMatch(
                 group ->
@@ -221,7 +221,7 @@ public final class UpgradePlanning {
   }
 
   private void requireHealthyControlPlane() {
-    MachineGroup controlPlane = facts.groups().get(0);
+    MachineGroup controlPlane = facts.groups().getFirst();
     if (!controlPlane.isComplete()) {
       throw new UpgradeRejected(
           controlPlane.isManagedControlPlane()

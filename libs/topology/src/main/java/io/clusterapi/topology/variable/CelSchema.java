@@ -169,7 +169,7 @@ final class CelSchema implements CelTypeProvider {
     }
     try {
       return CelExpressions.evaluate(CONVERSIONS.get(format), Map.of("self", text), budget);
-    } catch (CelFailure e) {
+    } catch (CelFailure _) {
       return text; // A rule that uses the text as a time fails with its own message.
     }
   }

@@ -161,7 +161,7 @@ public final class ObsoleteDefaults {
             Mapper.json()
                 .readTree(
                     annotations == null ? "{}" : annotations.getOrDefault(LAST_APPLIED, "{}"));
-      } catch (JsonProcessingException e) {
+      } catch (JsonProcessingException _) {
         return Optional.empty();
       }
       List<JsonNode> managed =

@@ -55,7 +55,7 @@ final class TextRules {
         return Optional.of("must match '" + expression + "'");
       }
       budget.spend(FORMATS.containsKey(format) ? (long) Budget.STEP * text.length() : 0);
-      return FORMATS.getOrDefault(format, any -> true).test(text)
+      return FORMATS.getOrDefault(format, _ -> true).test(text)
           ? Optional.empty()
           : Optional.of("must have the format " + format);
     };
@@ -69,7 +69,7 @@ final class TextRules {
   private static boolean isUri(String text) {
     try {
       return new URI(text).isAbsolute() || text.startsWith("/");
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return false;
     }
   }
@@ -77,7 +77,7 @@ final class TextRules {
   private static boolean isDate(String text) {
     try {
       return LocalDate.parse(text).getYear() >= 0;
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return false;
     }
   }

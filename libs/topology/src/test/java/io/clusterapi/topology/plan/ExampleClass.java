@@ -79,7 +79,7 @@ final class ExampleClass {
 
   /** Replaces the Cluster by the one in a manifest. */
   void applyCluster(String manifest) {
-    ObjectNode tree = Manifests.read(manifest, Limits.DEFAULT).get(0).tree();
+    ObjectNode tree = Manifests.read(manifest, Limits.DEFAULT).getFirst().tree();
     tree.withObject("/metadata").put("namespace", "default");
     cluster = Mapper.fromTree(admitted(tree, Optional.empty()), Cluster.class);
     link();
@@ -223,7 +223,7 @@ final class ExampleClass {
 
   /** The control plane has come up, or come to its version. */
   void controlPlaneIsReady() {
-    KubeadmControlPlane plane = all(KubeadmControlPlane.class).get(0);
+    KubeadmControlPlane plane = all(KubeadmControlPlane.class).getFirst();
     ObjectNode tree = Mapper.toTree(plane);
     ObjectNode status = tree.withObjectProperty("status");
     status.put("version", plane.getSpec().version);
@@ -256,7 +256,7 @@ final class ExampleClass {
 
   String controlPlaneInstanceType() {
     String name =
-        all(KubeadmControlPlane.class).get(0).getSpec().machineTemplate.spec.infrastructureRef.name;
+        all(KubeadmControlPlane.class).getFirst().getSpec().machineTemplate.spec.infrastructureRef.name;
     return stored
         .get(id("AWSMachineTemplate", name))
         .at("/spec/template/spec/instanceType")

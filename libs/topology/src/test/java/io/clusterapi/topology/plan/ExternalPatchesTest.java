@@ -56,7 +56,7 @@ class ExternalPatchesTest {
         .extracting(copy -> copy.at("/spec/template/spec/instanceType").asText())
         .containsExactly("c5.large", "c5.large");
     assertThat(calls).hasSize(2);
-    JsonNode request = calls.get(0).request();
+    JsonNode request = calls.getFirst().request();
     assertThat(request.at("/settings/a").asText()).isEqualTo("b");
     assertThat(
             request.path("variables").valueStream().map(variable -> variable.path("name").asText()))
@@ -115,7 +115,7 @@ class ExternalPatchesTest {
 
     plan("JSONMergePatch", "{spec: {}}");
 
-    JsonNode items = calls.get(0).request().path("items");
+    JsonNode items = calls.getFirst().request().path("items");
     assertThat(items.at("/0/object/metadata/annotations"))
         .isEqualTo(Manifests.value("{example.com/tier: gold}", Limits.DEFAULT));
     assertThat(items.at("/1/object/metadata/annotations").fieldNames())
@@ -151,7 +151,7 @@ class ExternalPatchesTest {
 
   @Test
   void aDisabledPatchAsksNothing() {
-    ClassVariables.findExternal(world.clusterClass.getSpec()).get(0).enabledIf =
+    ClassVariables.findExternal(world.clusterClass.getSpec()).getFirst().enabledIf =
         "{{ eq .region \"none\" }}";
 
     assertThat(world.plan().apply()).isNotEmpty();
@@ -177,8 +177,8 @@ class ExternalPatchesTest {
     while (true) {
       try {
         return world.plan();
-      } catch (ExternalPatches.Unanswered unanswered) {
-        Call call = world.external.takeCalls().get(0);
+      } catch (ExternalPatches.Unanswered _) {
+        Call call = world.external.takeCalls().getFirst();
         calls.add(call);
         ObjectNode answer = Mapper.json().createObjectNode();
         for (JsonNode item : call.request().path("items")) {

@@ -145,7 +145,7 @@ class ForeignClassTest {
     assertThat(world.apply()).as("a patch release counts too").isEmpty();
     reportVersion(world, "v1.34.1+toy.1");
     world.apply();
-    assertThat(world.all(MachineDeployment.class).get(0).getSpec().template.spec.version)
+    assertThat(world.all(MachineDeployment.class).getFirst().getSpec().template.spec.version)
         .isEqualTo("v1.34.1");
   }
 

@@ -70,7 +70,7 @@ class InlineTemplatesTest {
         .contains("AWSCluster", "AWSMachinePool", "KubeadmConfig", "KubeadmConfigTemplate");
     assertThat(world.controlPlaneInstanceType()).isEqualTo("m5.large");
     assertThat(world.all(MachinePool.class)).hasSize(1);
-    assertThat(world.all(KubeadmControlPlane.class).get(0).getMetadata().getAnnotations())
+    assertThat(world.all(KubeadmControlPlane.class).getFirst().getMetadata().getAnnotations())
         .containsEntry(TopologyLabels.CLONED_FROM_NAME, "");
     assertThat(world.apply()).isEmpty();
   }
@@ -88,7 +88,7 @@ class InlineTemplatesTest {
   void aChangedPatchCreatesNewCopies() {
     world.run();
 
-    world.clusterClass.getSpec().patches.get(1).definitions.get(0).jsonPatches.get(0).value =
+    world.clusterClass.getSpec().patches.get(1).definitions.getFirst().jsonPatches.getFirst().value =
         Manifests.value("m5.xlarge", Limits.DEFAULT);
 
     assertThat(world.apply()).filteredOn(id -> id.startsWith("AWSMachineTemplate/")).hasSize(2);

@@ -35,7 +35,7 @@ class OriginsTest {
     List<Origins.Origin> chain = chain(object, path);
 
     assertThat(chain).extracting(Origins.Origin::source).containsExactly(sources.split(" "));
-    assertThat(chain.get(chain.size() - 1).detail()).contains(last);
+    assertThat(chain.getLast().detail()).contains(last);
   }
 
   @Test
@@ -45,7 +45,7 @@ class OriginsTest {
         .withObject("/spec/template/spec")
         .put("instanceType", "m5.large");
 
-    assertThat(chain(1, "spec.template.spec.instanceType").get(0).detail())
+    assertThat(chain(1, "spec.template.spec.instanceType").getFirst().detail())
         .isEqualTo("machines, definitions[0].jsonPatches[0]");
   }
 

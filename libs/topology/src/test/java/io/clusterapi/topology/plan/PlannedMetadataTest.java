@@ -56,7 +56,7 @@ class PlannedMetadataTest {
 
     world.run();
 
-    assertThat(world.all(KubeadmConfigTemplate.class).get(0).getMetadata().getAnnotations())
+    assertThat(world.all(KubeadmConfigTemplate.class).getFirst().getMetadata().getAnnotations())
         .containsOnlyKeys("team", TopologyLabels.CLONED_FROM_NAME, TopologyLabels.CLONED_FROM_KIND)
         .doesNotContainValue("another");
   }
@@ -89,10 +89,10 @@ class PlannedMetadataTest {
         Mapper.value(
             Mapper.valueToTree(Map.of("strategy", Map.of("type", "OnDelete"))),
             ClusterClassSpec.RolloutClass.class);
-    world.clusterClass.getSpec().workers.machineDeployments.get(0).rollout = ofClass;
+    world.clusterClass.getSpec().workers.machineDeployments.getFirst().rollout = ofClass;
     MachineDeploymentSpec.Rollout rollout = new MachineDeploymentSpec.Rollout();
     rollout.after = "2030-01-01T00:00:00Z";
-    world.cluster.getSpec().topology.workers.machineDeployments.get(0).rollout = rollout;
+    world.cluster.getSpec().topology.workers.machineDeployments.getFirst().rollout = rollout;
 
     world.run();
 
@@ -136,7 +136,7 @@ class PlannedMetadataTest {
   }
 
   private MachineDeployment deployment() {
-    return world.all(MachineDeployment.class).get(0);
+    return world.all(MachineDeployment.class).getFirst();
   }
 
   private ObjectNode controlPlane() {
@@ -144,7 +144,7 @@ class PlannedMetadataTest {
   }
 
   private ObjectNode original(String kind) {
-    return originals(kind).get(0);
+    return originals(kind).getFirst();
   }
 
   private List<ObjectNode> originals(String kind) {

@@ -50,7 +50,7 @@ class PoolPartTest {
                 .asText())
         .isEqualTo("node:v1.34.6");
     assertThat(world.all(KubeadmConfig.class))
-        .extracting(config -> config.getSpec().preKubeadmCommands.get(0))
+        .extracting(config -> config.getSpec().preKubeadmCommands.getFirst())
         .containsExactly("echo hi shop-pool-a", "echo hello shop-pool-b");
     assertThat(world.all(KubeadmConfigTemplate.class))
         .allMatch(copy -> copy.getSpec().template.spec.preKubeadmCommands == null);
@@ -88,7 +88,7 @@ class PoolPartTest {
     assertThat(cloud.stored(kind, "shop-pool-a").at("/spec" + field).asText()).isEqualTo("hi");
     assertThat(cloud.apply()).isEmpty();
 
-    cloud.cluster.getSpec().topology.workers.machinePools.get(0).variables.overrides.get(0).value =
+    cloud.cluster.getSpec().topology.workers.machinePools.getFirst().variables.overrides.getFirst().value =
         TextNode.valueOf("bye");
     assertThat(cloud.apply())
         .containsExactlyInAnyOrder(kind + "/shop-pool-a", "KubeadmConfig/shop-pool-a");
@@ -96,7 +96,7 @@ class PoolPartTest {
 
   @Test
   void aVariableChangesTheConfigurationInPlaceAndIsExplained() {
-    entry(0).variables.overrides.get(0).value = TextNode.valueOf("bye");
+    entry(0).variables.overrides.getFirst().value = TextNode.valueOf("bye");
 
     assertThat(world.apply()).containsExactly("KubeadmConfig/shop-pool-a");
     assertThat(
@@ -157,7 +157,7 @@ class PoolPartTest {
   @Test
   void mistakesNameTheFieldOfThePool() {
     entry(1).className = "other";
-    entry(0).variables.overrides.get(0).name = "unknown";
+    entry(0).variables.overrides.getFirst().name = "unknown";
 
     assertThat(world.checkCluster())
         .extracting(FieldError::path)

@@ -100,7 +100,7 @@ class ReportedClassesTest {
     world.run();
 
     assertThat(world.plan().upgrade().reason()).isEqualTo("MachineDeploymentsUpgradeDeferred");
-    assertThat(world.all(MachineHealthCheck.class).get(0).getSpec().checks.unhealthyNodeConditions)
+    assertThat(world.all(MachineHealthCheck.class).getFirst().getSpec().checks.unhealthyNodeConditions)
         .singleElement()
         .satisfies(condition -> assertThat(condition.timeoutSeconds).isEqualTo(60));
   }
@@ -109,14 +109,14 @@ class ReportedClassesTest {
     world.run();
     world.cluster.getSpec().topology.version = "v1.35.3";
     for (String size : List.of("m5.lrage", "m5.large")) {
-      world.cluster.getSpec().topology.variables.get(0).value = TextNode.valueOf(size);
+      world.cluster.getSpec().topology.variables.getFirst().value = TextNode.valueOf(size);
       world.apply();
       assertThat(world.controlPlaneInstanceType()).isEqualTo(size);
     }
     world.controlPlaneIsReady();
     world.run();
 
-    assertThat(world.all(KubeadmControlPlane.class).get(0).getSpec().version).isEqualTo("v1.35.3");
+    assertThat(world.all(KubeadmControlPlane.class).getFirst().getSpec().version).isEqualTo("v1.35.3");
     assertThat(world.plan().upgrade().reason()).isEmpty();
   }
 }

@@ -35,7 +35,7 @@ class SecretRestrictionTest {
     List<ObjectNode> guarded = restriction.selectGuarded(withPatch(FILES).plan());
 
     assertThat(guarded).hasSize(1);
-    assertThatThrownBy(() -> restriction.requireUnchanged(guarded.get(0), List.of()))
+    assertThatThrownBy(() -> restriction.requireUnchanged(guarded.getFirst(), List.of()))
         .isInstanceOf(TopologyFailure.class)
         .hasMessageContainingAll(
             "KubeadmControlPlane shop-",
@@ -71,7 +71,7 @@ class SecretRestrictionTest {
 
   @Test
   void anObjectThatNamesASecretMayOnlyScale() throws IOException {
-    ObjectNode stored = restriction.selectGuarded(withPatch(FILES).plan()).get(0);
+    ObjectNode stored = restriction.selectGuarded(withPatch(FILES).plan()).getFirst();
     ObjectNode planned = stored.deepCopy();
     planned.withObject("/spec").put("replicas", 3);
     restriction.requireUnchanged(planned, List.of(stored));

@@ -80,10 +80,10 @@ class TopologyCatchUpTest {
     world
         .stored(
             "KubeadmControlPlane",
-            world.all(KubeadmControlPlane.class).get(0).getMetadata().getName())
+            world.all(KubeadmControlPlane.class).getFirst().getMetadata().getName())
         .withObject("/status")
         .put("version", NEW);
-    world.machineSet(world.all(MachineDeployment.class).get(0), NEW);
+    world.machineSet(world.all(MachineDeployment.class).getFirst(), NEW);
     world.cluster.getSpec().topology.version = NEW;
 
     world.apply();
@@ -93,8 +93,8 @@ class TopologyCatchUpTest {
   }
 
   private List<String> describeGroups() {
-    var controlPlane = world.all(KubeadmControlPlane.class).get(0).getSpec();
-    var workers = world.all(MachineDeployment.class).get(0).getSpec();
+    var controlPlane = world.all(KubeadmControlPlane.class).getFirst().getSpec();
+    var workers = world.all(MachineDeployment.class).getFirst().getSpec();
     return List.of(
         controlPlane.replicas + " of " + controlPlane.version,
         workers.replicas + " of " + workers.template.spec.version);

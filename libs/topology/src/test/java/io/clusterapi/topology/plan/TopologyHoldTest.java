@@ -37,7 +37,7 @@ class TopologyHoldTest {
     command("KubeadmConfigTemplate", "aws-worker", "", "new");
     List<PartRollout> held = world.apply(ClusterRollout.IDLE);
     topology().controlPlane.replicas = 3;
-    topology().workers.machineDeployments.get(0).replicas = 7;
+    topology().workers.machineDeployments.getFirst().replicas = 7;
 
     assertThat(world.apply(ClusterRollout.IDLE))
         .isEqualTo(held)
@@ -86,7 +86,7 @@ class TopologyHoldTest {
             Map.of(
                 "machine.cluster.x-k8s.io/infrastructure-template",
                 "AWSMachineTemplate.infrastructure.cluster.x-k8s.io/"
-                    + world.plan().delete().get(0).name()));
+                    + world.plan().delete().getFirst().name()));
     world.put(machine);
     TopologyPlan permitted = world.hold(permit(world.apply(ClusterRollout.IDLE), false)).plan();
     assertThat(permitted.delete()).isEmpty();
@@ -132,7 +132,7 @@ class TopologyHoldTest {
     world.apply(permit(parts, true));
     assertThat(workers().getSpec().template.spec.version).isEqualTo("v1.34.6");
 
-    topology().workers.machineDeployments.get(0).replicas = 2;
+    topology().workers.machineDeployments.getFirst().replicas = 2;
     world.apply(permit(parts, true));
     assertThat(workers().getSpec().template.spec.version).isEqualTo("v1.35.3");
   }
@@ -143,7 +143,7 @@ class TopologyHoldTest {
         new ExampleClass(
             Files.readString(Path.of("src/test/resources/io/clusterapi/topology/plan/pools.yaml")));
     pools.run();
-    pools.cluster.getSpec().topology.workers.machinePools.get(0).variables.overrides.get(0).value =
+    pools.cluster.getSpec().topology.workers.machinePools.getFirst().variables.overrides.getFirst().value =
         TextNode.valueOf("bye");
     List<PartRollout> parts = pools.apply(ClusterRollout.IDLE);
     assertThat(parts)
@@ -198,10 +198,10 @@ class TopologyHoldTest {
   }
 
   private KubeadmControlPlane controlPlane() {
-    return world.all(KubeadmControlPlane.class).get(0);
+    return world.all(KubeadmControlPlane.class).getFirst();
   }
 
   private MachineDeployment workers() {
-    return world.all(MachineDeployment.class).get(0);
+    return world.all(MachineDeployment.class).getFirst();
   }
 }

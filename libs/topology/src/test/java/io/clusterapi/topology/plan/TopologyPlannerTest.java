@@ -36,7 +36,7 @@ class TopologyPlannerTest {
   @Test
   void workersUpgradeUntilTheMachinesThatAnOldSetHandedOverAreUpdated() {
     world.apply();
-    MachineDeployment workers = world.all(MachineDeployment.class).get(0);
+    MachineDeployment workers = world.all(MachineDeployment.class).getFirst();
     world.machineSet(workers, "v1.30.0");
     ObjectNode emptied = world.stored("MachineSet", workers.getMetadata().getName() + "-x");
     emptied.putObject("status").put("replicas", 0);
@@ -119,7 +119,7 @@ class TopologyPlannerTest {
     worker.metadata = new TemplateMetadata();
     worker.metadata.labels = Map.of("team", "a");
     assertThat(world.apply()).singleElement().asString().startsWith("MachineDeployment/");
-    MachineDeployment deployment = world.all(MachineDeployment.class).get(0);
+    MachineDeployment deployment = world.all(MachineDeployment.class).getFirst();
     assertThat(deployment.getMetadata().getLabels()).containsEntry("team", "a");
     assertThat(deployment.getSpec().template.metadata.labels).containsEntry("team", "a");
   }
@@ -210,7 +210,7 @@ class TopologyPlannerTest {
             "spec.topology.workers.machineDeployments[md-0].class: the ClusterClass has no class"
                 + " gpu; it defines [worker]");
     worker("md-0").className = "worker";
-    world.clusterClass.getSpec().patches.get(1).definitions.get(0).jsonPatches.get(0).path =
+    world.clusterClass.getSpec().patches.get(1).definitions.getFirst().jsonPatches.getFirst().path =
         "/spec/template/spec/nosuch";
     assertThatThrownBy(world::plan)
         .hasMessageContaining("patch machines, definitions[0].jsonPatches[0].path")
@@ -258,7 +258,7 @@ class TopologyPlannerTest {
   @Test
   void replicasAreRefusedBesideTheAutoscalerOfTheClass() {
     var spec = world.clusterClass.getSpec();
-    var workers = spec.workers.machineDeployments.get(0);
+    var workers = spec.workers.machineDeployments.getFirst();
     workers.metadata = new TemplateMetadata();
     workers.metadata.annotations =
         Map.of("cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size", "9");
@@ -293,7 +293,7 @@ class TopologyPlannerTest {
     world.cluster.getSpec().topology.workers = null;
     var spec = world.clusterClass.getSpec();
     ObjectNode before = Mapper.valueToTree(ClassInUse.of(world.cluster, spec));
-    spec.workers.machineDeployments.get(0).minReadySeconds = 5;
+    spec.workers.machineDeployments.getFirst().minReadySeconds = 5;
     assertThat(Mapper.valueToTree(ClassInUse.of(world.cluster, spec))).isEqualTo(before);
     assertThat(TemplateKey.all(ClassInUse.of(world.cluster, spec))).hasSize(3);
   }
@@ -340,7 +340,7 @@ class TopologyPlannerTest {
 
     assertThat(world.apply()).singleElement().asString().startsWith("MachineHealthCheck/");
     assertThat(
-            world.all(MachineHealthCheck.class).get(0).getSpec().checks.nodeStartupTimeoutSeconds)
+            world.all(MachineHealthCheck.class).getFirst().getSpec().checks.nodeStartupTimeoutSeconds)
         .isEqualTo(60);
   }
 
@@ -389,7 +389,7 @@ class TopologyPlannerTest {
   /** Of the control plane, then of the workers by name. */
   private List<String> versions() {
     List<String> versions = new ArrayList<>();
-    versions.add(world.all(KubeadmControlPlane.class).get(0).getSpec().version);
+    versions.add(world.all(KubeadmControlPlane.class).getFirst().getSpec().version);
     Map<String, String> workers = new TreeMap<>();
     world
         .all(MachineDeployment.class)

@@ -124,7 +124,7 @@ class UpgradeHooksTest {
     }
 
     assertThat(new PendingHooks(world.cluster).allowsStep("v1.34.6")).isTrue();
-    assertThat(world.all(KubeadmControlPlane.class).get(0).getSpec().version).isEqualTo("v1.33.9");
+    assertThat(world.all(KubeadmControlPlane.class).getFirst().getSpec().version).isEqualTo("v1.33.9");
     assertThat(world.plan().upgrade().hook()).isEmpty();
   }
 
@@ -140,8 +140,8 @@ class UpgradeHooksTest {
                     due.get().hook(),
                     due.get().from(),
                     due.get().to(),
-                    world.all(KubeadmControlPlane.class).get(0).getSpec().version,
-                    world.all(MachineDeployment.class).get(0).getSpec().template.spec.version));
+                    world.all(KubeadmControlPlane.class).getFirst().getSpec().version,
+                    world.all(MachineDeployment.class).getFirst().getSpec().template.spec.version));
         new PendingHooks(world.cluster).pass(due.get());
       } else {
         world.controlPlaneIsReady();

@@ -263,7 +263,7 @@ class UpgradePlannerTest {
                 false,
                 external);
     assertThatThrownBy(planner::get).isInstanceOf(ExternalPatches.Unanswered.class);
-    ExternalPatches.Call call = external.takeCalls().get(0);
+    ExternalPatches.Call call = external.takeCalls().getFirst();
     assertThat(call.request().path("fromWorkersKubernetesVersion").asText()).isEqualTo("v1.32.1");
     ObjectNode answer = Mapper.json().createObjectNode();
     Map.of("controlPlaneUpgrades", forControlPlane, "workersUpgrades", forWorkers)

@@ -36,7 +36,7 @@ class VariableValuesStayInsideTest {
       })
   void aVariableBreaksItsSchema(String schema, String rule) throws IOException {
     ExampleClass world = new ExampleClass();
-    world.clusterClass.getSpec().variables.get(0).schema.openAPIV3Schema = yaml(schema);
+    world.clusterClass.getSpec().variables.getFirst().schema.openAPIV3Schema = yaml(schema);
 
     assertThat(failureOf(world)).contains("spec.topology.variables[region].value", rule);
   }
@@ -56,7 +56,7 @@ class VariableValuesStayInsideTest {
       })
   void aPatchCannotUseAVariable(String template, String problem) throws IOException {
     ExampleClass world = new ExampleClass();
-    var source = world.clusterClass.getSpec().patches.get(0).definitions.get(0).jsonPatches.get(0);
+    var source = world.clusterClass.getSpec().patches.getFirst().definitions.getFirst().jsonPatches.getFirst();
     source.valueFrom.variable = null;
     source.valueFrom.template = template;
 
@@ -112,7 +112,7 @@ class VariableValuesStayInsideTest {
 
   /** The message of the plan's failure. Neither it nor a cause shows the secret. */
   private static String failureOf(ExampleClass world) {
-    world.cluster.getSpec().topology.variables.get(0).value = TextNode.valueOf(SECRET);
+    world.cluster.getSpec().topology.variables.getFirst().value = TextNode.valueOf(SECRET);
     TopologyFailure failure = catchThrowableOfType(TopologyFailure.class, world::plan);
     StringWriter trace = new StringWriter();
     failure.printStackTrace(new PrintWriter(trace));

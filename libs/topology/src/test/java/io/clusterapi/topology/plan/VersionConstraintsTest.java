@@ -26,7 +26,7 @@ class VersionConstraintsTest {
   VersionConstraintsTest() throws IOException {
     world = new ExampleClass();
     spec = world.clusterClass.getSpec();
-    region = spec.patches.get(0);
+    region = spec.patches.getFirst();
   }
 
   @ParameterizedTest
@@ -67,7 +67,7 @@ class VersionConstraintsTest {
 
   @Test
   void aValueIsCheckedUnlessItsPatchHasACondition() {
-    var source = region.definitions.get(0).jsonPatches.get(0).valueFrom;
+    var source = region.definitions.getFirst().jsonPatches.getFirst().valueFrom;
     source.variable = null;
     source.template = MISTAKE;
     assertThat(problems())
@@ -85,8 +85,8 @@ class VersionConstraintsTest {
     machines.enabledIf = MISTAKE;
     assertThat(problems()).hasSize(1);
 
-    machines.definitions = List.of(machines.definitions.get(0));
-    machines.definitions.get(0).selector.matchResources.controlPlane = false;
+    machines.definitions = List.of(machines.definitions.getFirst());
+    machines.definitions.getFirst().selector.matchResources.controlPlane = false;
     assertThat(problems()).isEmpty();
     assertThatThrownBy(world::plan)
         .hasMessageContaining("patch machines, enabledIf: line 1: semverCompare expects");

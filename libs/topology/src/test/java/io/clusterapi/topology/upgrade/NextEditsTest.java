@@ -63,7 +63,7 @@ class NextEditsTest implements ClusterGroups {
         .map(change -> change.path("action").asText())
         .containsExactly("create", "patch", "patch");
 
-    write(next.changes().get(0));
+    write(next.changes().getFirst());
     assertThat(names(apply("v1.34.2"))).containsExactly("cp", "md");
 
     String copy = objects.get("md").at(MACHINE + "/infrastructureRef/name").asText();
@@ -131,7 +131,7 @@ class NextEditsTest implements ClusterGroups {
 
   @Test
   void aPatchFailsAfterSomebodyElsesEdit() {
-    ObjectNode change = answer("v1.34.2").next().changes().get(0);
+    ObjectNode change = answer("v1.34.2").next().changes().getFirst();
     set("cp", "/metadata", "generation: 2");
 
     assertThatThrownBy(() -> write(change)).isInstanceOf(RuntimeException.class);
@@ -161,7 +161,7 @@ class NextEditsTest implements ClusterGroups {
   private UpgradeAnswer answer(String to) {
     return UpgradeAnswer.of(
         new UpgradeFacts(
-            this, (group, kind, namespace, name) -> Optional.ofNullable(objects.get(name))),
+            this, (_, _, _, name) -> Optional.ofNullable(objects.get(name))),
         new UpgradeRequest(to, List.of(), Map.of(), false).checked(),
         50);
   }

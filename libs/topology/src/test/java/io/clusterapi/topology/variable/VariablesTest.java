@@ -188,7 +188,7 @@ class VariablesTest {
         value: {max-pods: 110, namespace: a, timeout: 90s, since: '2024-05-01', tags: {a: b}, disks: [{size: 2}, {size: 2}]}
       """);
 
-    assertThat(VariableType.problems(spec.variables.get(0), "v", new Budget())).isEmpty();
+    assertThat(VariableType.problems(spec.variables.getFirst(), "v", new Budget())).isEmpty();
     assertThat(Variables.complete(spec, topology, Optional.empty(), new Budget())).isEmpty();
   }
 

@@ -63,7 +63,7 @@ final class AddressRace<T> {
     if (preferred != null) {
       untried.add(preferred);
     }
-    context.runOnContext(started -> tryNext());
+    context.runOnContext(_ -> tryNext());
     return winner.future();
   }
 
@@ -99,7 +99,7 @@ final class AddressRace<T> {
 
   private void connect(String address) {
     pending++;
-    long headStart = vertx.setTimer(HEAD_START_MILLIS, timer -> tryNext());
+    long headStart = vertx.setTimer(HEAD_START_MILLIS, _ -> tryNext());
     call(() -> connector.apply(address))
         .onComplete(
             attempt -> {

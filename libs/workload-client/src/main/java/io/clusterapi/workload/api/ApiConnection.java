@@ -88,7 +88,7 @@ public final class ApiConnection implements AutoCloseable {
           settings);
     } catch (WorkloadException refused) {
       throw refused;
-    } catch (MalformedURLException | RuntimeException unusable) {
+    } catch (MalformedURLException | RuntimeException _) {
       // The cause's message may quote the key that it could not decode.
       throw new WorkloadException(
           Problem.OTHER,
@@ -176,7 +176,7 @@ public final class ApiConnection implements AutoCloseable {
 
   /** Requests {@code /}. If no answer comes in time, the next request gets a new connection. */
   public CompletionStage<Void> probe() {
-    return probe("/", piece -> {});
+    return probe("/", _ -> {});
   }
 
   /** The same with another path, whose body the sink gets piece by piece. */
@@ -185,7 +185,7 @@ public final class ApiConnection implements AutoCloseable {
     return new BoundedRead(path, MAX_PROBE_BYTES, settings.probeTimeout(), sink)
         .send(action, timers(), endpoint.open(request(path, Map.of())))
         .handle(
-            (done, failure) -> {
+            (_, failure) -> {
               if (failure == null) {
                 return null;
               }
@@ -201,7 +201,7 @@ public final class ApiConnection implements AutoCloseable {
     Buffer body = Buffer.buffer();
     BoundedRead read =
         new BoundedRead(path, MAX_FETCHED_BYTES, settings.requestTimeout(), body::appendBuffer);
-    return read.send(read.describe(), timers(), open(path)).thenApply(done -> body);
+    return read.send(read.describe(), timers(), open(path)).thenApply(_ -> body);
   }
 
   /** Completes with true if the server was silent and its connection was closed. */

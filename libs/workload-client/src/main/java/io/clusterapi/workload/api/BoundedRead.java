@@ -45,7 +45,7 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
               request.end();
             });
     return done.whenComplete(
-            (read, failure) -> {
+            (_, failure) -> {
               cancelDeadline.run();
               if (failure != null) {
                 opened.onSuccess(HttpClientRequest::reset);
@@ -66,7 +66,7 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
     response.exceptionHandler(done::completeExceptionally);
     int code = response.statusCode();
     AtomicLong bytes = new AtomicLong();
-    response.endHandler(ended -> done.complete(code));
+    response.endHandler(_ -> done.complete(code));
     response.handler(
         piece -> {
           try {

@@ -136,7 +136,7 @@ final class ClientTls {
 
     Identity(String chainPem, String keyPem) {
       chain = Pem.certificates(chainPem);
-      key = new Parsed<>(() -> Pem.privateKey(keyPem, chain.get(0).getPublicKey()));
+      key = new Parsed<>(() -> Pem.privateKey(keyPem, chain.getFirst().getPublicKey()));
     }
 
     @Override
@@ -147,7 +147,7 @@ final class ClientTls {
               || chain.stream()
                   .map(X509Certificate::getIssuerX500Principal)
                   .anyMatch(Arrays.asList(issuers)::contains);
-      return accepted && chain.get(0).getPublicKey().getAlgorithm().equals(keyType)
+      return accepted && chain.getFirst().getPublicKey().getAlgorithm().equals(keyType)
           ? new String[] {ALIAS}
           : null;
     }

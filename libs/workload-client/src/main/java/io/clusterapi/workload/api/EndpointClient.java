@@ -79,7 +79,7 @@ final class EndpointClient {
             Proxy.newProxyInstance(
                 HttpClient.class.getClassLoader(),
                 new Class<?>[] {HttpClient.class},
-                (self, method, arguments) -> dispatch(method, arguments));
+                (_, method, arguments) -> dispatch(method, arguments));
       }
     };
   }
@@ -144,7 +144,7 @@ final class EndpointClient {
                         new RequestOptions(request)
                             .setServer(
                                 SocketAddress.inetSocketAddress(request.getPort(), address))),
-            loser -> loser.exceptionHandler(reset -> {}).reset())
+            loser -> loser.exceptionHandler(_ -> {}).reset())
         .map(this::trackConnection);
   }
 
@@ -172,7 +172,7 @@ final class EndpointClient {
       upgrades = vertx.createHttpClient(http1Options());
     }
     return openRequest(() -> upgrades, request)
-        .compose(opened -> opened.exceptionHandler(reportedByTheFuture -> {}).connect())
+        .compose(opened -> opened.exceptionHandler(_ -> {}).connect())
         .compose(
             response -> {
               if (response.statusCode() == 101) {
@@ -220,9 +220,9 @@ final class EndpointClient {
   private HttpClientRequest trackConnection(HttpClientRequest request) {
     HttpConnection connection = request.connection();
     if (request.version() == HttpVersion.HTTP_2 && http2Connections.add(connection)) {
-      connection.closeHandler(done -> http2Connections.remove(connection));
+      connection.closeHandler(_ -> http2Connections.remove(connection));
       // The requests report a broken connection. Without a handler, Vert.x also logs an error.
-      connection.exceptionHandler(broken -> {});
+      connection.exceptionHandler(_ -> {});
     }
     return request;
   }
@@ -252,7 +252,7 @@ final class EndpointClient {
     Runnable cancelDeadline =
         timers.after(timeout, () -> answered.completeExceptionally(new TimeoutException()));
     return answered.handle(
-        (pong, failure) -> {
+        (_, failure) -> {
           cancelDeadline.run();
           return failure != null && http2Connections.remove(connection) && reconnect();
         });

@@ -49,10 +49,10 @@ final class JsonStream {
     JsonStream stream = new JsonStream(connection, maxBytes, receiver);
     Future<HttpClientRequest> opened = connection.open(path);
     long timer =
-        connection.vertx().setTimer(deadline.toMillis(), id -> stream.fail(new TimeoutException()));
+        connection.vertx().setTimer(deadline.toMillis(), _ -> stream.fail(new TimeoutException()));
     opened.onSuccess(stream::send).onFailure(stream::fail);
     stream.ended.whenComplete(
-        (done, failure) -> {
+        (_, failure) -> {
           connection.vertx().cancelTimer(timer);
           if (failure != null) {
             opened.onSuccess(HttpClientRequest::reset);
@@ -90,7 +90,7 @@ final class JsonStream {
                 response.resume();
               });
         });
-    response.endHandler(end -> execute(() -> finish(code)));
+    response.endHandler(_ -> execute(() -> finish(code)));
   }
 
   private void take(int code, Buffer piece) {
@@ -101,7 +101,7 @@ final class JsonStream {
     JsonNode status;
     try {
       status = JSON.readTree(piece.getBytes());
-    } catch (IOException notJson) {
+    } catch (IOException _) {
       status = JSON.missingNode();
     }
     throw refusal(code, status);
@@ -120,7 +120,7 @@ final class JsonStream {
   private static JsonNode parse(byte[] object) {
     try {
       return JSON.readTree(object);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new WorkloadException(Problem.OTHER, "the answer is not JSON");
     }
   }

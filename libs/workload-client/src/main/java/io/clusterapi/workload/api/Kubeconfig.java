@@ -133,7 +133,7 @@ record Kubeconfig(
             "proxy-url",
             checked
                 .proxy()
-                .map(any -> cluster.getProxyUrl().replaceFirst("(?i)^socks5h", "socks5"))
+                .map(_ -> cluster.getProxyUrl().replaceFirst("(?i)^socks5h", "socks5"))
                 .orElse(null));
     config
         .putArray("users")
@@ -171,7 +171,7 @@ record Kubeconfig(
     Config config;
     try {
       config = Serialization.unmarshal(text, Config.class);
-    } catch (RuntimeException unreadable) {
+    } catch (RuntimeException _) {
       // The parser's message quotes its input, which holds a private key.
       throw refusal("the kubeconfig is not readable YAML");
     }

@@ -13,7 +13,7 @@ public final class KubeconfigServer {
       URI server = URI.create(Kubeconfig.serverOf(kubeconfig));
       return Optional.ofNullable(server.getHost())
           .map(host -> host + ":" + (server.getPort() < 0 ? 443 : server.getPort()));
-    } catch (WorkloadException | IllegalArgumentException unreadable) {
+    } catch (WorkloadException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }

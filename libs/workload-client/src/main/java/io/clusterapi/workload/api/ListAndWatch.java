@@ -80,7 +80,7 @@ public final class ListAndWatch implements AutoCloseable {
   @SuppressWarnings("FutureReturnValueIgnored")
   public void start(Consumer<Throwable> onFailure) {
     ended.whenComplete(
-        (closed, failure) -> {
+        (_, failure) -> {
           cancelRequest();
           if (failure != null) {
             onFailure.accept(failure);
@@ -93,7 +93,7 @@ public final class ListAndWatch implements AutoCloseable {
   public static <T> T read(ObjectNode object, Class<T> type) {
     try {
       return LibraryClient.SERIALIZATION.convertValue(object, type);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new WorkloadException(
           Problem.OTHER, "the API server sent a " + type.getSimpleName() + " that is not valid");
     }
@@ -186,7 +186,7 @@ public final class ListAndWatch implements AutoCloseable {
       cancelRequest();
     }
     sent.whenComplete(
-        (done, failure) -> {
+        (_, failure) -> {
           if (failure == null) {
             guarded(next);
           } else {

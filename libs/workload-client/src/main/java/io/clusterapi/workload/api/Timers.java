@@ -10,7 +10,7 @@ public interface Timers {
 
   static Timers of(Vertx vertx) {
     return (delay, action) -> {
-      long timer = vertx.setTimer(Math.max(1, delay.toMillis()), fired -> action.run());
+      long timer = vertx.setTimer(Math.max(1, delay.toMillis()), _ -> action.run());
       return () -> vertx.cancelTimer(timer);
     };
   }

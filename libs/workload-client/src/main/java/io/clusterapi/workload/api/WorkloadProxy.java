@@ -92,7 +92,7 @@ final class WorkloadProxy {
                       && url.getHost() != null
                       && url.getPort() <= 65535)
           .map(WorkloadProxy::new);
-    } catch (URISyntaxException quotesThePassword) {
+    } catch (URISyntaxException _) {
       return Optional.empty();
     }
   }

@@ -132,7 +132,7 @@ public final class Apply {
   private boolean answersProbe() {
     return connection
         .probe()
-        .handle((done, failure) -> failure == null)
+        .handle((_, failure) -> failure == null)
         .toCompletableFuture()
         .join();
   }
@@ -252,7 +252,7 @@ public final class Apply {
     try {
       resource =
           client.getKubernetesSerialization().convertValue(object, GenericKubernetesResource.class);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       throw new WorkloadException(
           Problem.OTHER, describe(object) + ": metadata is not valid Kubernetes object metadata");
     }
@@ -288,7 +288,7 @@ public final class Apply {
             ? Map.of()
             : list.getResources().stream()
                 .filter(r -> !r.getName().contains("/"))
-                .collect(Collectors.toMap(APIResource::getKind, r -> r, (a, b) -> a));
+                .collect(Collectors.toMap(APIResource::getKind, r -> r, (a, _) -> a));
     discovered.put(apiVersion, kinds);
     return kinds;
   }

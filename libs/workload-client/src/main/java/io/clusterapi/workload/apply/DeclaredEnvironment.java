@@ -39,7 +39,7 @@ final class DeclaredEnvironment {
             .getAnnotations()
             .compute(
                 REPLACED,
-                (key, old) -> replaced.isEmpty() ? null : JSON.valueToTree(replaced).toString());
+                (_, _) -> replaced.isEmpty() ? null : JSON.valueToTree(replaced).toString());
       }
     }
     return set;
@@ -50,7 +50,7 @@ final class DeclaredEnvironment {
     try {
       return Objects.requireNonNullElse(
           JSON.readValue(text, new TypeReference<Map<String, EnvVar>>() {}), Map.of());
-    } catch (JsonProcessingException malformed) {
+    } catch (JsonProcessingException _) {
       throw new WorkloadException(
           WorkloadException.Problem.OTHER,
           "The annotation %s of DaemonSet %s cannot be parsed: remove the annotation"

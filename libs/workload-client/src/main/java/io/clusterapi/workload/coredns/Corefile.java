@@ -48,7 +48,7 @@ final class Corefile {
           && !tokens.get(next).is("}")) {
         words.add(tokens.get(next++).text());
         // A server's addresses may go on in the next line after a comma.
-        if (depth == 0 && words.get(words.size() - 1).endsWith(",") && next < tokens.size()) {
+        if (depth == 0 && words.getLast().endsWith(",") && next < tokens.size()) {
           line = tokens.get(next).line();
         }
       }

@@ -22,7 +22,7 @@ record Directive(List<String> words, List<Directive> block) {
   }
 
   String name() {
-    return words.get(0);
+    return words.getFirst();
   }
 
   List<String> arguments() {

@@ -74,7 +74,7 @@ public final class Drain {
             now,
             (namespace, name) ->
                 daemonSets.computeIfAbsent(
-                    namespace + "/" + name, key -> daemonSetExists(namespace, name)),
+                    namespace + "/" + name, _ -> daemonSetExists(namespace, name)),
             rules,
             namespace -> namespaces.computeIfAbsent(namespace, this::namespaceLabels));
     return podsOn(nodeName).stream()
@@ -114,7 +114,7 @@ public final class Drain {
                 "eviction timeout of "
                     + settings.evictionBudget().toSeconds()
                     + "s reached, eviction will be retried",
-                reason -> new ArrayList<>())
+                _ -> new ArrayList<>())
             .add(pod.name());
       } else {
         evictOne(pod, unreachable, terminating, failed);
@@ -135,7 +135,7 @@ public final class Drain {
       if (e.problem() == Problem.NOT_FOUND) {
         return;
       }
-      failed.computeIfAbsent(reason(e), r -> new ArrayList<>()).add(pod.name());
+      failed.computeIfAbsent(reason(e), _ -> new ArrayList<>()).add(pod.name());
     }
   }
 

@@ -34,6 +34,6 @@ public interface DrainRules {
 
   /** No rules: every Pod is drained at order 0. */
   static DrainRules none() {
-    return (podLabels, namespaceLabels) -> Optional.empty();
+    return (_, _) -> Optional.empty();
   }
 }

@@ -109,7 +109,7 @@ public final class Etcd {
         if (status.getLeader() != 0 && !status.getIsLearner()) {
           databases.put(nodeName, new EtcdDatabase(status.getDbSize(), status.getDbSizeInUse()));
         }
-      } catch (WorkloadException silent) {
+      } catch (WorkloadException _) {
         // A silent member is left out of the result.
       }
     }

@@ -28,7 +28,7 @@ final class EtcdTls {
                   .trustManager(Pem.certificates(identity.authorities())),
               SslProvider.JDK)
           .build();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       throw new WorkloadException(
           Problem.OTHER,
           "the certificates for etcd are not a valid PEM-encoded RSA or EC key pair");

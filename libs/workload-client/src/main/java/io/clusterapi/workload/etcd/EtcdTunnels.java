@@ -20,7 +20,7 @@ public interface EtcdTunnels {
     } catch (WorkloadException failure) {
       try {
         return task.apply(tunnel.fallback().orElseThrow(() -> failure));
-      } catch (WorkloadException again) {
+      } catch (WorkloadException _) {
         throw failure;
       }
     }

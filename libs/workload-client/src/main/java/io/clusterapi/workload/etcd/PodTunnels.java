@@ -52,14 +52,14 @@ public final class PodTunnels implements EtcdTunnels {
       public Optional<Tunnel> fallback() {
         return failure()
             .filter(WebSocketHandshakeException.class::isInstance)
-            .map(refusal -> new SpdyTunnel(connection, pod, port));
+            .map(_ -> new SpdyTunnel(connection, pod, port));
       }
 
       @Override
       public void close() {
         try {
           forward.close();
-        } catch (IOException alreadyBroken) {
+        } catch (IOException _) {
           // Nothing is left to release: the listening socket is gone either way.
         }
       }

@@ -134,7 +134,7 @@ public final class SnapshotStream extends InputStream {
     try {
       Arrival arrival = arrivals.poll(idleTimeout.toMillis(), TimeUnit.MILLISECONDS);
       return arrival != null ? arrival : new Arrival(null, Status.DEADLINE_EXCEEDED);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new Arrival(null, Status.CANCELLED.withDescription("interrupted"));
     }

@@ -97,11 +97,11 @@ final class SpdyTunnel implements EtcdTunnels.Tunnel {
           bytes ->
               send(
                   new DefaultSpdyDataFrame(DATA_STREAM, Unpooled.wrappedBuffer(bytes.getBytes()))));
-      local.closeHandler(closed -> remote.close());
-      local.drainHandler(drained -> remote.resume());
-      local.exceptionHandler(broken -> remote.close());
+      local.closeHandler(_ -> remote.close());
+      local.drainHandler(_ -> remote.resume());
+      local.exceptionHandler(_ -> remote.close());
       remote.handler(this::receive);
-      remote.closeHandler(closed -> finish());
+      remote.closeHandler(_ -> finish());
       remote.exceptionHandler(broken -> failure = broken);
       send(openStream(ERROR_STREAM, "error"));
       send(openStream(DATA_STREAM, "data"));

@@ -122,7 +122,7 @@ public final class BootstrapTokens {
     }
     try {
       return Optional.of(java.time.OffsetDateTime.parse(text).toInstant());
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       throw new WorkloadException(
           Problem.OTHER,
           "Secret kube-system/" + secretName(id) + ": expiration is not an RFC 3339 time");

@@ -69,7 +69,7 @@ public final class KubeProxy {
             NAME,
             map ->
                 map.getData()
-                    .computeIfPresent("kubeconfig.conf", (key, text) -> withServer(text, server)));
+                    .computeIfPresent("kubeconfig.conf", (_, text) -> withServer(text, server)));
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.withObject("/spec/template/metadata/annotations").put(ENDPOINT, server);
     connection.callIfPresent(

@@ -66,7 +66,7 @@ public final class KubeadmConfigMap {
       }
       JsonNode configMap = JSON.readTree(answer.toString());
       return Optional.of(YAML.readTree(configMap.path("data").path(KEY).asText()));
-    } catch (JsonProcessingException unreadable) {
+    } catch (JsonProcessingException _) {
       return Optional.of(MissingNode.getInstance());
     } catch (WorkloadException e) {
       if (e.problem() == WorkloadException.Problem.NOT_FOUND) {
@@ -150,7 +150,7 @@ public final class KubeadmConfigMap {
       if (tree instanceof ObjectNode object) {
         return object;
       }
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw unreadable("is not readable YAML");
     }
     throw unreadable("is missing or is not a YAML mapping");

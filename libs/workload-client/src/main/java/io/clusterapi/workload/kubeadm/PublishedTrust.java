@@ -45,7 +45,7 @@ public final class PublishedTrust {
           }
           info.getData()
               .computeIfPresent(
-                  "kubeconfig", (key, text) -> AUTHORITY.matcher(text).replaceAll("$1" + data));
+                  "kubeconfig", (_, text) -> AUTHORITY.matcher(text).replaceAll("$1" + data));
           return maps.resource(info).update();
         });
   }

@@ -206,7 +206,7 @@ public final class NodeWatch implements AutoCloseable {
       }
 
       private void set(String nodeName, Component component, ComponentHealth health) {
-        var ofNode = components.computeIfAbsent(nodeName, name -> new EnumMap<>(Component.class));
+        var ofNode = components.computeIfAbsent(nodeName, _ -> new EnumMap<>(Component.class));
         if (health == null) {
           ofNode.remove(component);
         } else {

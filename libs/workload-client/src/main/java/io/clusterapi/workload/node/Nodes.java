@@ -76,7 +76,7 @@ public final class Nodes {
    * @throws WorkloadException CONFLICT when others kept changing the Node's taints
    */
   public Optional<NodeObservation> change(String name, Change change) {
-    return change(name, current -> change);
+    return change(name, _ -> change);
   }
 
   /**

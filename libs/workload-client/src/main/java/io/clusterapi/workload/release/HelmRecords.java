@@ -137,7 +137,7 @@ public final class HelmRecords {
 
   /** The other releases of the namespace that this HelmChartProxy has marked. */
   public Set<String> listMarkedBy(String writer) {
-    return listOthers(Map.of("owner", "helm", WRITER, writer), any -> true);
+    return listOthers(Map.of("owner", "helm", WRITER, writer), _ -> true);
   }
 
   /**
@@ -234,7 +234,7 @@ public final class HelmRecords {
             new ByteArrayInputStream(
                 base64.decode(base64.decode(secret.getData().getOrDefault(KEY, "")))))) {
       return JSON.readTree(in.readNBytes(MOST_BYTES));
-    } catch (IOException | IllegalArgumentException quotesValues) {
+    } catch (IOException | IllegalArgumentException _) {
       throw new WorkloadException(
           Problem.OTHER,
           ("Secret %s/%s is not a valid Helm release or exceeds 16 MiB; delete it in the workload"

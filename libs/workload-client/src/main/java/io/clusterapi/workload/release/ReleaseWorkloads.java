@@ -34,7 +34,7 @@ record ReleaseWorkloads(ApiConnection api, String namespace, boolean jobs) {
   private static JsonNode parse(String document) {
     try {
       return YAML.readTree(document);
-    } catch (IOException quotesValues) {
+    } catch (IOException _) {
       throw new WorkloadException(
           Problem.OTHER,
           "the manifest of a workload in the Helm release cannot be parsed, so its readiness"

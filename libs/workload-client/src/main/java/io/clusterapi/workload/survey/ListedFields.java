@@ -53,7 +53,7 @@ final class ListedFields {
       }
       readObject(parser, "", newItem());
       return next;
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new WorkloadException(
           WorkloadException.Problem.OTHER, "the API server's list is not readable JSON");
     }

@@ -92,7 +92,7 @@ final class MetricsReader implements Consumer<Buffer> {
   private static long valueOf(String sample) {
     try {
       return (long) Double.parseDouble(sample.substring(sample.lastIndexOf(' ') + 1));
-    } catch (NumberFormatException cut) {
+    } catch (NumberFormatException _) {
       return 0;
     }
   }

@@ -31,9 +31,9 @@ class JsonObjectsTest {
   @Test
   void anObjectWithoutAnEndDoesNotFillTheHeap() {
     JsonObjects objects = new JsonObjects(1 << 20);
-    objects.take("{\"a\":\"".getBytes(UTF_8), object -> {});
+    objects.take("{\"a\":\"".getBytes(UTF_8), _ -> {});
 
-    assertThatThrownBy(() -> objects.take(new byte[1 << 20], object -> {}))
+    assertThatThrownBy(() -> objects.take(new byte[1 << 20], _ -> {}))
         .hasMessage("the answer exceeds 1 MiB");
   }
 }

@@ -248,7 +248,7 @@ class ApplyTest {
     ObjectNode object =
         object("{apiVersion: %s, kind: %s, metadata: {name: x}}".formatted(apiVersion, kind));
 
-    Outcome outcome = connection.apply().apply(List.of(object), Mode.CREATE_IF_ABSENT).get(0);
+    Outcome outcome = connection.apply().apply(List.of(object), Mode.CREATE_IF_ABSENT).getFirst();
 
     assertThat(outcome.problem()).isEqualTo(Problem.NOT_FOUND);
     assertThat(outcome.message()).contains(remedy);

@@ -83,7 +83,7 @@ class DrainTest {
     pods("first", "second", "stays", "waits");
     evictions("first", 201, "{\"kind\":\"Status\",\"status\":\"Success\"}");
     DrainRules rules =
-        (labels, namespace) ->
+        (labels, _) ->
             Optional.ofNullable(
                 Map.of(
                         "first", new Rule(Behavior.DRAIN, -5),
@@ -169,7 +169,7 @@ class DrainTest {
         .create();
     page("", List.of(withVolume("agent", "logs"), withVolume("database", "data")), null);
     DrainRules rules =
-        (labels, namespace) ->
+        (labels, _) ->
             labels.get("app").equals("agent")
                 ? Optional.of(new Rule(Behavior.SKIP, 0))
                 : Optional.empty();

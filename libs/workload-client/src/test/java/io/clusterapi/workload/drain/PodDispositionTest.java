@@ -53,7 +53,7 @@ class PodDispositionTest {
 
   @Test
   void theDrainLabelWinsOverRulesInAnyCase() {
-    DrainRules rule = (labels, namespace) -> Optional.of(new Rule(Behavior.DRAIN, 5));
+    DrainRules rule = (_, _) -> Optional.of(new Rule(Behavior.DRAIN, 5));
 
     assertThat(disposition(false, rule).of(labelled("Skip")).behavior()).isEqualTo(Behavior.SKIP);
     assertThat(disposition(false, rule).of(labelled("wait-completed")))
@@ -92,7 +92,7 @@ class PodDispositionTest {
             .withPhase("Succeeded")
             .endStatus()
             .build();
-    DrainRules rule = (labels, namespace) -> Optional.of(new Rule(Behavior.WAIT_COMPLETED, 0));
+    DrainRules rule = (_, _) -> Optional.of(new Rule(Behavior.WAIT_COMPLETED, 0));
 
     assertThat(disposition(false, DrainRules.none()).of(completed).behavior())
         .isEqualTo(Behavior.SKIP);
@@ -107,7 +107,7 @@ class PodDispositionTest {
     return new PodDisposition(
         unreachable,
         NOW,
-        (namespace, name) -> name.equals("alive"),
+        (_, name) -> name.equals("alive"),
         rules,
         namespace -> Map.of("team", namespace));
   }

@@ -79,7 +79,7 @@ class SpdyTunnelTest {
         throw new IOException("closed");
       }
       return tunnel.serverName() + " says " + answer;
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new WorkloadException(
           WorkloadException.Problem.UNREACHABLE, tunnel.serverName() + " is silent");
     }

@@ -117,7 +117,7 @@ public class HostCache implements HostView {
   public CompletableFuture<Void> nextChange(ObjectName name) {
     CompletableFuture<Void> change = new CompletableFuture<>();
     nextChanges.put(name, change);
-    change.whenComplete((done, failure) -> nextChanges.remove(name, change));
+    change.whenComplete((_, _) -> nextChanges.remove(name, change));
     return change;
   }
 

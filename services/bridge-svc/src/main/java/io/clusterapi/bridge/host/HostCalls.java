@@ -81,7 +81,7 @@ public class HostCalls {
   private static JsonNode parse(byte[] body) {
     try {
       return body == null ? MissingNode.getInstance() : Mapper.json().readTree(body);
-    } catch (IOException notJson) {
+    } catch (IOException _) {
       return MissingNode.getInstance();
     }
   }

@@ -13,8 +13,8 @@ final class Readers {
   private final Map<ClusterKey, Set<ObjectName>> byCluster = new HashMap<>();
 
   synchronized void add(ClusterKey cluster, ObjectName object) {
-    byObject.computeIfAbsent(object, name -> new HashSet<>()).add(cluster);
-    byCluster.computeIfAbsent(cluster, key -> new HashSet<>()).add(object);
+    byObject.computeIfAbsent(object, _ -> new HashSet<>()).add(cluster);
+    byCluster.computeIfAbsent(cluster, _ -> new HashSet<>()).add(object);
   }
 
   synchronized void forget(ClusterKey cluster) {

@@ -106,7 +106,7 @@ class ForeignObjects implements ExtraResource {
                             method.equals("PATCH") ? patchType : HostCalls.JSON,
                             body)
                         .onFailure()
-                        .transform(failure -> unavailable("the host cluster does not answer"))
+                        .transform(_ -> unavailable("the host cluster does not answer"))
                         .subscribeAsCompletionStage(),
                     context))
         .map(reply -> readAnswer(reply, contract))

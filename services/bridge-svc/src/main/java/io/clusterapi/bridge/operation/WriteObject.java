@@ -54,7 +54,7 @@ public class WriteObject implements OperationHandler {
         .orElseGet(() -> Uni.createFrom().voidItem())
         .onFailure(failure -> !(failure instanceof OperationFailure))
         .transform(
-            failure ->
+            _ ->
                 waiting("the host cluster does not answer the request for " + write.object()))
         .onTermination()
         .invoke(() -> change.cancel(false))

@@ -55,7 +55,7 @@ public final class BridgePlanner {
       ownTemplate(claim, cluster.orElseThrow());
     }
     for (Topic topic : role.topics()) {
-      for (SpecificRecord record : snapshot.views(topic.records().get(0))) {
+      for (SpecificRecord record : snapshot.views(topic.records().getFirst())) {
         Meta meta = readMeta(record);
         if (!reported.contains(meta.getKind() + "/" + meta.getName())) {
           effects.add(
@@ -86,9 +86,9 @@ public final class BridgePlanner {
   /** Returns whether the object has records afterwards. */
   private boolean planClaim(Role role, Claim claim) {
     ObjectName name = claim.object();
-    Topic observed = role.topics().get(0);
+    Topic observed = role.topics().getFirst();
     Optional<? extends SpecificRecord> last =
-        snapshot.view(observed.records().get(0), name.kind(), name.name());
+        snapshot.view(observed.records().getFirst(), name.kind(), name.name());
     boolean seen = last.filter(record -> !readMeta(record).getUid().isEmpty()).isPresent();
     ClaimPlan plan = ClaimPlan.of(claim, host, seen);
     plan.write().ifPresent(writes::request);
@@ -135,7 +135,7 @@ public final class BridgePlanner {
     host.find(own.object())
         .object()
         .flatMap(own::planOwnership)
-        .ifPresent(patch -> writes.request(own));
+        .ifPresent(_ -> writes.request(own));
   }
 
   private static Meta readMeta(SpecificRecord record) {

@@ -63,10 +63,10 @@ record ClaimPlan(
     if (claim.paused()) {
       write = Optional.empty();
     } else if (released && own.isOwnerOf(object)) {
-      write = Optional.of(HostWrite.of(Action.DELETE, claim)).filter(next -> !object.isDeleting());
+      write = Optional.of(HostWrite.of(Action.DELETE, claim)).filter(_ -> !object.isDeleting());
     } else {
       // A provider needs the owner also to delete its object.
-      write = own.planOwnership(object).map(patch -> own);
+      write = own.planOwnership(object).map(_ -> own);
     }
     return new ClaimPlan(Report.CURRENT, object, write, Optional.empty());
   }

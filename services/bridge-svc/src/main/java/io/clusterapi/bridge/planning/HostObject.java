@@ -108,7 +108,7 @@ public record HostObject(JsonNode tree, Contract contract) {
       List<Condition> conditions, ConditionStatus status, String reason, String message) {
     List<Condition> all = new ArrayList<>(conditions);
     all.removeIf(condition -> condition.getType().equals(READY));
-    all.add(0, new Condition(READY, status, reason, message, Instant.EPOCH, 0L));
+    all.addFirst(new Condition(READY, status, reason, message, Instant.EPOCH, 0L));
     return all;
   }
 
@@ -131,7 +131,7 @@ public record HostObject(JsonNode tree, Contract contract) {
   private static Instant readTime(String text) {
     try {
       return text.isEmpty() ? Instant.EPOCH : OffsetDateTime.parse(text).toInstant();
-    } catch (DateTimeParseException notATime) {
+    } catch (DateTimeParseException _) {
       return Instant.EPOCH;
     }
   }

@@ -81,12 +81,12 @@ class MachineRolesTest {
   }
 
   private Condition ready() {
-    return record().orElseThrow().getConditions().get(0);
+    return record().orElseThrow().getConditions().getFirst();
   }
 
   @Test
   void theRecordIsCommittedWithTheCloneAndNeitherHoldsTheTemplate() {
-    HostWrite write = scene.plan().get(0);
+    HostWrite write = scene.plan().getFirst();
 
     assertThat(write.action()).isEqualTo(CLONE);
     assertThat(ready().getReason()).isEqualTo("Cloning");
@@ -106,7 +106,7 @@ class MachineRolesTest {
 
   @Test
   void anOldEventClonesNothing() {
-    HostWrite write = scene.plan().get(0);
+    HostWrite write = scene.plan().getFirst();
 
     assertThat(write.isWantedBy(json("{'metadata': {'uid': 'uid-m'}}"))).isTrue();
     assertThat(
@@ -145,7 +145,7 @@ class MachineRolesTest {
             V1BETA2,
             "{'metadata': {'ownerReferences': [{'kind': 'Cluster', 'name': 'other'}]}}");
 
-    assertThat(scene.plan().get(0).planOwnership(shared).orElseThrow().findValuesAsText("name"))
+    assertThat(scene.plan().getFirst().planOwnership(shared).orElseThrow().findValuesAsText("name"))
         .containsExactly("other", "demo");
   }
 
@@ -189,7 +189,7 @@ class MachineRolesTest {
             "ToyMachine m",
             V1BETA2,
             "{'metadata': {'resourceVersion': '7', 'ownerReferences': [{'uid': 'uid-cp', 'controller': true}, {'uid': 'third'}]}}");
-    HostWrite write = scene.plan().get(0);
+    HostWrite write = scene.plan().getFirst();
 
     assertThat(write.action()).isEqualTo(OWN);
     assertThat(write.planOwnership(clone).orElseThrow().findValuesAsText("uid"))
@@ -287,7 +287,7 @@ class MachineRolesTest {
   @Test
   void everyObstacleIsReportedAndNoneHoldsUpTheDeletion() {
     scene.plan();
-    scene.cluster.stumble(scene.operations().get(0).id(), "RefusedByHost", "quota");
+    scene.cluster.stumble(scene.operations().getFirst().id(), "RefusedByHost", "quota");
     assertThat(scene.plan()).hasSize(1);
     assertThat(ready().getMessage()).isEqualTo("quota");
 

@@ -25,7 +25,7 @@ class TemplateRecordsTest {
   }
 
   private ResourceChanged readRecord(String metadata) {
-    return (ResourceChanged) ((Effect.Publish) plan(metadata).get(0)).state();
+    return (ResourceChanged) ((Effect.Publish) plan(metadata).getFirst()).state();
   }
 
   @Test

@@ -45,7 +45,7 @@ final class ChartArchive {
   static byte[] check(byte[] archive) {
     try {
       return new ChartArchive().repack(archive, 0);
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       throw ChartFailure.refused(
           "the chart is not a readable archive, or its values.schema.json is not valid"
               + " JSON; contact its publisher");
@@ -69,7 +69,7 @@ final class ChartArchive {
         }
       }
       return Optional.empty();
-    } catch (IOException leftToHelm) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

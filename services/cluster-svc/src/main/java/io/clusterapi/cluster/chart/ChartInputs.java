@@ -176,7 +176,7 @@ public final class ChartInputs {
                   ? Base64.getDecoder().decode(login.path("auth").asText())
                   : (login.path("username").asText() + ":" + login.path("password").asText())
                       .getBytes(UTF_8));
-    } catch (IOException | IllegalArgumentException quotesTheLogin) {
+    } catch (IOException | IllegalArgumentException _) {
       throw missing;
     }
   }

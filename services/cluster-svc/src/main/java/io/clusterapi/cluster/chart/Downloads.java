@@ -164,7 +164,7 @@ final class Downloads {
       // The handlers must be set on the event loop, or the first bytes may pass them.
       CompletableFuture<Answer> answer = new CompletableFuture<>();
       vertx.runOnContext(
-          now ->
+          _ ->
               client
                   .open(request)
                   .compose(
@@ -180,10 +180,10 @@ final class Downloads {
                   + describe(url)
                   + PlainWords.inBrackets(e.getCause())
                   + "; check spec.repoURL and spec.tlsConfig");
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw ChartFailure.unavailable(
           "%s did not respond within %d s".formatted(describe(url), SECONDS));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw ChartFailure.unavailable("cluster-svc is stopping");
     } finally {
@@ -213,7 +213,7 @@ final class Downloads {
         request.setServer(
             SocketAddress.inetSocketAddress(new InetSocketAddress(address, request.getPort())));
       }
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       if (!proxied) {
         throw ChartFailure.unavailable(
             ("downloading %s requires the host %s, whose name cannot be resolved; ask an"
@@ -266,7 +266,7 @@ final class Downloads {
                 body.appendBuffer(chunk);
               }
             })
-        .endHandler(end -> done.tryComplete(answer));
+        .endHandler(_ -> done.tryComplete(answer));
     return done.future();
   }
 

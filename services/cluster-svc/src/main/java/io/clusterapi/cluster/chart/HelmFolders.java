@@ -70,7 +70,7 @@ public final class HelmFolders implements AutoCloseable {
                 .isEmpty()) {
           try {
             HelmMain.delete(folder);
-          } catch (IOException | UncheckedIOException e) {
+          } catch (IOException | UncheckedIOException _) {
             // The folder is another user's, or another call deletes it.
           }
         }

@@ -66,7 +66,7 @@ public record HelmProcess(HelmFolders folders, int mebibytes, Duration processor
       }
     } catch (IOException e) {
       return Optional.of("cluster-svc cannot run the Helm process" + PlainWords.inBrackets(e));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Optional.of("cluster-svc is stopping");
     }
@@ -170,7 +170,7 @@ public record HelmProcess(HelmFolders folders, int mebibytes, Duration processor
           .mapToLong(found -> Long.parseLong(found.group(1)))
           .findFirst()
           .orElse(0);
-    } catch (IOException ended) {
+    } catch (IOException _) {
       return 0;
     }
   }

@@ -112,7 +112,7 @@ public record ReleaseChange(
     if (records.findLast().isPresent()) {
       return Optional.of(declared.name())
           .filter(
-              any ->
+              _ ->
                   !planned.equals(declared)
                       && hasChart(records)
                       && !records.isFailedInstallOf(inputs.name()));

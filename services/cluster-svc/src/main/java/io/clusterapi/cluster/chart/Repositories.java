@@ -58,7 +58,7 @@ public final class Repositories {
       CacheBuilder.newBuilder()
           .concurrencyLevel(1)
           .maximumWeight(8 << 20)
-          .weigher((List<Object> key, byte[] archive) -> archive.length)
+          .weigher((List<Object> _, byte[] archive) -> archive.length)
           .expireAfterWrite(Duration.ofMinutes(5))
           .build();
 
@@ -89,7 +89,7 @@ public final class Repositories {
               .filter(version -> Semver.isValid(version) && isIn(range, version))
               .max(Comparator.comparing(Semver::parse))
               .orElseThrow(() -> missing(source, range));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       throw unreadable(source);
     }
   }
@@ -103,7 +103,7 @@ public final class Repositories {
               new Budget())
           .text()
           .equals("true");
-    } catch (TemplateFailure malformed) {
+    } catch (TemplateFailure _) {
       return false;
     }
   }
@@ -136,7 +136,7 @@ public final class Repositories {
                 .formatted(version, source));
       }
       return archive;
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       throw unreadable(source);
     }
   }

@@ -74,16 +74,16 @@ final class RuleTally {
     object.withObjectProperty("metadata").remove("managedFields");
     Optional<Problem> problem = judge(object);
     problems.values().forEach(some -> some.remove(name));
-    problem.ifPresent(found -> problems.computeIfAbsent(found, any -> new TreeSet<>()).add(name));
+    problem.ifPresent(found -> problems.computeIfAbsent(found, _ -> new TreeSet<>()).add(name));
   }
 
   private Optional<Problem> judge(ObjectNode object) {
     try {
       budget.spend(WORK_PER_EVENT);
       return expression.test(object, budget) ? Optional.empty() : Optional.of(Problem.FALSE);
-    } catch (CelFailure e) {
+    } catch (CelFailure _) {
       return Optional.of(Problem.ERROR);
-    } catch (LimitExceeded e) {
+    } catch (LimitExceeded _) {
       if (budget.isSpent()) {
         throw new UnusableRule(
             "the rule selects too many objects to evaluate its expression, or the objects change too"

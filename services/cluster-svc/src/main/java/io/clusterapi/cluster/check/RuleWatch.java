@@ -89,7 +89,7 @@ final class RuleWatch {
     @SuppressWarnings("FutureReturnValueIgnored")
     void start() {
       CompletableFuture.completedStage(rule)
-          .thenCompose(any -> objects.find(rule.apiVersion(), rule.kind()))
+          .thenCompose(_ -> objects.find(rule.apiVersion(), rule.kind()))
           .thenAcceptAsync(this::watch, tools.workers())
           .exceptionally(
               failure -> {

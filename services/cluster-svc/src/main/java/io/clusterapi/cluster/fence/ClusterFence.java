@@ -116,7 +116,7 @@ public class ClusterFence implements FenceCheck, InternalCall {
     return question.fresh()
         ? read
         : underWay.computeIfAbsent(
-            uid, any -> SharedAnswer.of(read.eventually(() -> forgetRead(uid))));
+            uid, _ -> SharedAnswer.of(read.eventually(() -> forgetRead(uid))));
   }
 
   private void forgetRead(String uid) {
@@ -181,7 +181,7 @@ public class ClusterFence implements FenceCheck, InternalCall {
     judge(cluster, uid, marker)
         .subscribe()
         .with(
-            answer -> {},
+            _ -> {},
             failure ->
                 LOG.debugf("the marker of %s is unchecked: %s", cluster, failure.getMessage()));
   }
@@ -203,7 +203,7 @@ public class ClusterFence implements FenceCheck, InternalCall {
               }
               readings.put(uid, new Reading(marker, decision.step() == Step.NOTHING, readAt));
               if (decision.step() == Step.WRITE) {
-                upkeep.write(cluster, uid, decision.claim()).subscribe().with(done -> {});
+                upkeep.write(cluster, uid, decision.claim()).subscribe().with(_ -> {});
               }
               return Answer.permit(FRESH);
             });

@@ -39,7 +39,7 @@ final class RetriedJob {
   }
 
   private void schedule(long millis) {
-    timer = vertx.setTimer(millis, id -> run());
+    timer = vertx.setTimer(millis, _ -> run());
   }
 
   private void run() {

@@ -47,7 +47,7 @@ final class Silences {
       withoutCredentials.values().removeIf(old -> now.isAfter(old.last().plus(FORGET_AFTER)));
       Period period =
           withoutCredentials.merge(
-              uid, new Period(now, now), (before, next) -> new Period(before.first(), now));
+              uid, new Period(now, now), (before, _) -> new Period(before.first(), now));
       if (isWithinGrace(period.first(), now)) {
         return Answer.WAIT;
       }

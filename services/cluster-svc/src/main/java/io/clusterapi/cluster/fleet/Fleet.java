@@ -131,6 +131,6 @@ final class Fleet {
   }
 
   private Set<ClusterKey> clustersWith(Need need) {
-    return oldestFirst.computeIfAbsent(need, any -> new LinkedHashSet<>());
+    return oldestFirst.computeIfAbsent(need, _ -> new LinkedHashSet<>());
   }
 }

@@ -80,7 +80,7 @@ class FleetMetrics {
       @Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent event,
       Commits commits,
       HistoryWatchers history) {
-    commits.onCommit((entries, origin) -> entries.forEach(this::noteCommit));
+    commits.onCommit((entries, _) -> entries.forEach(this::noteCommit));
     history.addForAll(this::noteChange);
     repeat(this::runRound, PAUSE);
     repeat(fleet::review, REVIEW_EVERY);

@@ -132,7 +132,7 @@ public final class Entries {
     List<Act> acts = change.event().getActs();
     ObjectNode shown = change.object().objectNode();
     shown.put("user", change.event().getUser()).put("at", Times.format(at));
-    shown.put("reason", acts.isEmpty() ? "" : acts.get(0).getReason());
+    shown.put("reason", acts.isEmpty() ? "" : acts.getFirst().getReason());
     return new Cause(shown.set("object", change.reference()), null);
   }
 
@@ -144,7 +144,7 @@ public final class Entries {
       handed =
           change
               .owner()
-              .filter(owner -> !isUnhealthy(change.object()))
+              .filter(_ -> !isUnhealthy(change.object()))
               .map(latest::get)
               .map(State::cause)
               .filter(cause -> cause.covers(at))

@@ -44,7 +44,7 @@ public record Entry(ObjectKey key, String kind, Level level, State state, Object
         object.path("changes").forEach(Entry::redactChange);
         return object;
       }
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       // The parser's message quotes its input, so it must not reach a log.
     }
     throw new IllegalArgumentException(

@@ -46,7 +46,7 @@ public record KeptHistory(
   public Lifetime findCluster(String uid) {
     checkExists();
     if (uid.isEmpty()) {
-      return clusters.get(clusters.size() - 1);
+      return clusters.getLast();
     }
     return clusters.stream()
         .filter(cluster -> cluster.uid().equals(uid))
@@ -69,7 +69,7 @@ public record KeptHistory(
   public Optional<Lifetime> findClusterAt(Instant at) {
     return clusters.stream()
         .filter(cluster -> cluster.includes(at))
-        .reduce((older, newer) -> newer);
+        .reduce((_, newer) -> newer);
   }
 
   public Span spanOf(Lifetime cluster) {

@@ -41,7 +41,7 @@ public final class Times {
       return Optional.of(OffsetDateTime.parse(text))
           .filter(time -> time.getYear() >= 1 && time.getYear() <= 9999)
           .map(time -> time.toInstant().truncatedTo(ChronoUnit.MILLIS));
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }

@@ -119,7 +119,7 @@ class HistoryApi implements ExtraResource {
     Optional<List<String>> place = query.place(ENTRY_PLACE);
     Instant until = Span.NEVER;
     if (place.isPresent()) {
-      until = Instant.ofEpochMilli(Long.parseLong(place.get().get(0)));
+      until = Instant.ofEpochMilli(Long.parseLong(place.get().getFirst()));
     } else if (!query.text("until").isEmpty()) {
       until = kept.parseMoment("until", query.text("until"));
     }
@@ -147,7 +147,7 @@ class HistoryApi implements ExtraResource {
 
   private Uni<ObjectNode> readMoment(HistoryQuery query, KeptHistory kept) {
     Instant at = kept.parseMoment("at", query.text("at"));
-    String afterUid = query.place(OBJECT_PLACE).map(parts -> parts.get(0)).orElse("");
+    String afterUid = query.place(OBJECT_PLACE).map(parts -> parts.getFirst()).orElse("");
     return reader
         .listObjects(kept, at, query.kinds(), afterUid, query.limit(OBJECTS_PER_PAGE))
         .map(

@@ -89,7 +89,7 @@ record HistoryQuery(ExtraResource.Request request) {
       if (form.matcher(place).matches()) {
         return Optional.of(List.of(place.split("/", -1)));
       }
-    } catch (IllegalArgumentException notBase64) {
+    } catch (IllegalArgumentException _) {
       // It is refused below.
     }
     throw refuse("continue", "the value of metadata.continue from the previous page");

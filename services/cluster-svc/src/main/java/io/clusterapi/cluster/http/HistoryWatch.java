@@ -76,14 +76,14 @@ final class HistoryWatch {
       return;
     }
     WatchConnection.prepare(query.request().http());
-    response.closeHandler(gone -> cleanUp());
-    response.exceptionHandler(gone -> cleanUp());
-    long endTimer = vertx.setTimer(seconds * 1000, id -> finish());
-    long bookmarkTimer = vertx.setPeriodic(BOOKMARK_INTERVAL.toMillis(), id -> writeBookmark());
+    response.closeHandler(_ -> cleanUp());
+    response.exceptionHandler(_ -> cleanUp());
+    long endTimer = vertx.setTimer(seconds * 1000, _ -> finish());
+    long bookmarkTimer = vertx.setPeriodic(BOOKMARK_INTERVAL.toMillis(), _ -> writeBookmark());
     cleanUps.add(() -> vertx.cancelTimer(endTimer));
     cleanUps.add(() -> vertx.cancelTimer(bookmarkTimer));
     cleanUps.add(query.request().watches().register(response, this::finish));
-    cleanUps.add(watchers.add(cluster, () -> context.runOnContext(now -> read())));
+    cleanUps.add(watchers.add(cluster, () -> context.runOnContext(_ -> read())));
     read();
   }
 
@@ -93,7 +93,7 @@ final class HistoryWatch {
       return;
     }
     if (response.writeQueueFull()) {
-      response.drainHandler(drained -> read());
+      response.drainHandler(_ -> read());
       return;
     }
     reading = true;

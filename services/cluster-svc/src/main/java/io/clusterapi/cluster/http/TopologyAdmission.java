@@ -104,7 +104,7 @@ class TopologyAdmission extends ModelRules {
     if (kind.equals(POLICY) && existing.isEmpty()) {
       return Optional.of(policyQuota);
     }
-    return clusterQuota.filter(quota -> kind.equals(CLUSTER) && existing.isEmpty());
+    return clusterQuota.filter(_ -> kind.equals(CLUSTER) && existing.isEmpty());
   }
 
   @Override
@@ -154,7 +154,7 @@ class TopologyAdmission extends ModelRules {
   private boolean isAdmitted(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     try {
       return admit(kind, object, existing, FieldValidation.IGNORE) != null;
-    } catch (AdmissionRefused refused) {
+    } catch (AdmissionRefused _) {
       return false;
     }
   }
@@ -229,7 +229,7 @@ class TopologyAdmission extends ModelRules {
                 machines.stream().map(machine -> Mapper.fromTree(machine, Machine.class)).toList())
         .onFailure()
         .transform(
-            failure ->
+            _ ->
                 ApiFailure.unavailable(
                     1,
                     "cannot check spec.topology.version, because the control plane's Machines cannot be read; try again"));

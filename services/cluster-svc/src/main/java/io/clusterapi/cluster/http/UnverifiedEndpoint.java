@@ -36,7 +36,7 @@ record UnverifiedEndpoint(ServiceClient objects, TopologyThreads threads) {
         .secret(namespace, name + "-kubeconfig")
         .onFailure()
         .transform(
-            failure ->
+            _ ->
                 ApiFailure.unavailable(
                     1,
                     "cannot check " + FIELD + ", because the kubeconfig cannot be read; try again"))

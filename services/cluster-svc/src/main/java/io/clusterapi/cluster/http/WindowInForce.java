@@ -78,7 +78,7 @@ final class WindowInForce {
                       .watch(clusters, namespace, page.revision())
                       .filter(change -> !lacksMark(change.resource(), selector, mark))
                       .invoke(change -> unmarked.remove(change.resource().uid()))
-                      .filter(change -> unmarked.isEmpty())
+                      .filter(_ -> unmarked.isEmpty())
                       .toUni();
             });
   }

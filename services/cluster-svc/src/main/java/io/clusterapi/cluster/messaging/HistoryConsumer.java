@@ -166,7 +166,7 @@ public class HistoryConsumer implements HealthIndicator {
         .recoverWithUni(
             failure -> {
               if (batch.size() == 1) {
-                return deadLetters.send(batch.get(0).record(), failure.getMessage());
+                return deadLetters.send(batch.getFirst().record(), failure.getMessage());
               }
               int half = batch.size() / 2;
               return store(batch.subList(0, half))

@@ -91,9 +91,9 @@ class ApplyResource implements OperationHandler {
               + " "
               + request.path("name").asText()
               + " were not applied; first error: "
-              + failed.get(0).object()
+              + failed.getFirst().object()
               + ": "
-              + failed.get(0).message(),
+              + failed.getFirst().message(),
           null);
     }
     return OperationResult.of("{\"objects\":" + outcomes.size() + "}");
@@ -200,7 +200,7 @@ class ApplyResource implements OperationHandler {
   static JsonNode read(String text) {
     try {
       return Mapper.json().readTree(text);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw OperationFailure.terminal(
           "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }

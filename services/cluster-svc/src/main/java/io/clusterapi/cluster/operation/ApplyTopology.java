@@ -214,7 +214,7 @@ class ApplyTopology implements OperationHandler {
                   TopologyHold.isControlPlaneHeld(before)
                       || state.filter(Clearance::isHolding).isPresent();
               if (state.isEmpty() && !held) {
-                return Uni.createFrom().item(new Decision(plan, after -> null));
+                return Uni.createFrom().item(new Decision(plan, _ -> null));
               }
               Uni<TopologyPlan> last =
                   plan.upgrade().reason().isEmpty()
@@ -224,7 +224,7 @@ class ApplyTopology implements OperationHandler {
                   found -> {
                     TopologyPlan next = held ? TopologyHold.keepScaling(plan, found, before) : plan;
                     return state.isEmpty()
-                        ? Uni.createFrom().item(new Decision(next, after -> null))
+                        ? Uni.createFrom().item(new Decision(next, _ -> null))
                         : decideHeld(
                             cluster.getMetadata().getNamespace(),
                             next,
@@ -368,7 +368,7 @@ class ApplyTopology implements OperationHandler {
     Map<Integer, List<Uni<ObjectNode>>> stages = new TreeMap<>();
     for (ObjectNode object : plan.apply()) {
       stages
-          .computeIfAbsent(stage(object), stage -> new ArrayList<>())
+          .computeIfAbsent(stage(object), _ -> new ArrayList<>())
           .add(objects.apply(CurrentTopology.kindOf(object), object, TopologyLabels.MANAGER));
     }
     List<ObjectNode> applied = new ArrayList<>();
@@ -393,9 +393,9 @@ class ApplyTopology implements OperationHandler {
   /** Lets a MachineDeployment or MachineSet go whose unused templates the plan has deleted. */
   static Optional<Uni<Void>> release(ObjectNode object, ServiceClient objects) {
     return TopologyFinalizer.ofKind(object.path("kind").asText())
-        .filter(finalizer -> object.path("metadata").has("deletionTimestamp"))
+        .filter(_ -> object.path("metadata").has("deletionTimestamp"))
         .filter(
-            finalizer ->
+            _ ->
                 TopologyFinalizer.isDue(
                     Mapper.fromTree(object, CurrentTopology.kindOf(object).type())))
         .map(
@@ -485,7 +485,7 @@ class ApplyTopology implements OperationHandler {
   private static TopologyRequest readRequest(OperationTry attempt) {
     try {
       return Mapper.json().readValue(attempt.intent().request(), TopologyRequest.class);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw OperationFailure.terminal(
           "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }

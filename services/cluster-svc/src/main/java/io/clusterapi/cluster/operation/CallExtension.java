@@ -157,7 +157,7 @@ class CallExtension implements OperationHandler {
               .map(Pem::encode)
               .collect(Collectors.joining());
       return Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8));
-    } catch (PemException e) {
+    } catch (PemException _) {
       throw new ExtensionFailure(
           "the Secret " + secret + " does not exist, or has no certificate in ca.crt");
     }
@@ -235,7 +235,7 @@ class CallExtension implements OperationHandler {
   private static Request readRequest(OperationTry attempt) {
     try {
       return Mapper.json().readValue(attempt.intent().request(), Request.class);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw OperationFailure.terminal(
           "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }

@@ -70,7 +70,7 @@ class ExtendedPlanning {
                             CurrentTopology.of(stored),
                             !registered.isEmpty(),
                             external)))
-        .call(() -> callEach(external.listValidations(), namespace, (call, answer) -> {}));
+        .call(() -> callEach(external.listValidations(), namespace, (_, _) -> {}));
   }
 
   /**
@@ -144,7 +144,7 @@ class ExtendedPlanning {
         .call(extension -> requireSelected(extension.getSpec().namespaceSelector, namespace))
         .onFailure(ExtensionFailure.class)
         .transform(
-            failure -> new ExtensionFailure(ExtensionRegistry.describeMissing(handler, namespace)));
+            _ -> new ExtensionFailure(ExtensionRegistry.describeMissing(handler, namespace)));
   }
 
   private Uni<?> requireSelected(LabelSelector selector, String namespace) {

@@ -125,7 +125,7 @@ class ExtensionClient {
     int seconds =
         Objects.requireNonNullElse(handler.timeoutSeconds, Answers.DEFAULT_TIMEOUT_SECONDS);
     return post(extension, hook.path(name.replaceFirst("\\..*", "")), seconds, sent)
-        .onFailure(failure -> ignorable && "Ignore".equals(handler.failurePolicy))
+        .onFailure(_ -> ignorable && "Ignore".equals(handler.failurePolicy))
         .recoverWithItem(request.objectNode().put("status", "Success"))
         .invoke(answer -> Answers.redactMessage(answer, sent))
         .invoke(Answers::requireSuccess);
@@ -166,7 +166,7 @@ class ExtensionClient {
     }
     try {
       return Mapper.json().readTree(answer.body().getBytes());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The parser's message quotes the answer, which may hold keys.
       throw new ExtensionFailure("its response is not JSON");
     }

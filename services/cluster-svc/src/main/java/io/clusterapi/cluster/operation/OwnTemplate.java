@@ -87,7 +87,7 @@ class OwnTemplate implements OperationHandler {
   private static Request readRequest(OperationTry attempt) {
     try {
       return Mapper.json().readValue(attempt.intent().request(), Request.class);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw OperationFailure.terminal(
           "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }

@@ -107,7 +107,7 @@ class RunPreflight implements OperationHandler {
                                 .chain(route -> check(cluster, request, groups, route))))
         .map(outcome -> OperationResult.of(Mapper.valueToTree(outcome).toString()))
         // A run must end, so that the user learns what is missing.
-        .onFailure(failure -> attempt.attempt() >= TRIES)
+        .onFailure(_ -> attempt.attempt() >= TRIES)
         .transform(
             failure ->
                 OperationFailure.terminal("NotChecked", String.valueOf(failure.getMessage())));
@@ -116,7 +116,7 @@ class RunPreflight implements OperationHandler {
   private Uni<PreflightOutcome> check(
       Cluster cluster, PreflightRequest request, List<ObjectNode> groups, Route route) {
     Optional<EtcdSafety> etcd =
-        EtcdSafety.of(cluster, groups).filter(found -> request.initialized());
+        EtcdSafety.of(cluster, groups).filter(_ -> request.initialized());
     Uni<List<UpgradeFinding>> cloud =
         route
             .problem()
@@ -136,7 +136,7 @@ class RunPreflight implements OperationHandler {
                     .all()
                     .unis(
                         cloud,
-                        checkOptions(cluster, route.steps().get(route.steps().size() - 1)),
+                        checkOptions(cluster, route.steps().getLast()),
                         checkWorkload(
                             cluster,
                             request,

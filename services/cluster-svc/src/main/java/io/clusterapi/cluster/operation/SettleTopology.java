@@ -70,7 +70,7 @@ class SettleTopology implements HeldTopologies {
           : apply(found.get(), clusterClass);
     } catch (TopologyFailure | OperationFailure | ServiceClient.Failure failure) {
       return notApplied(TextRedaction.redact(String.valueOf(failure.getMessage())));
-    } catch (TimeoutException failure) {
+    } catch (TimeoutException _) {
       return notApplied("a service of the management plane does not respond");
     }
   }

@@ -48,7 +48,7 @@ public class TopologyThreads {
               Uni<T> result = Uni.createFrom().completionStage(enqueue(namespace, work));
               return caller == null
                   ? result
-                  : result.emitOn(task -> caller.runOnContext(ignored -> task.run()));
+                  : result.emitOn(task -> caller.runOnContext(_ -> task.run()));
             });
   }
 
@@ -60,7 +60,7 @@ public class TopologyThreads {
     // A caller that cancels its result must not end the turn while the work still runs.
     return start
         .thenApplyAsync(
-            ignored -> {
+            _ -> {
               try {
                 return work.get();
               } finally {

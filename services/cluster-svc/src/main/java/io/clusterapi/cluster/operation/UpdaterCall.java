@@ -86,7 +86,7 @@ class UpdaterCall implements InternalCall {
                           + " extensions, or narrow spec.namespaceSelector of their ExtensionConfigs")
                       .formatted(Answers.shorten(String.join(", ", handlers)))));
     }
-    String handler = handlers.get(0);
+    String handler = handlers.getFirst();
     return client
         .read(ExtensionRegistry.extensionOf(handler))
         .chain(extension -> client.call(extension, handler, hook, request))

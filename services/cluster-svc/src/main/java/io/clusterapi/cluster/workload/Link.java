@@ -239,7 +239,7 @@ final class Link {
     attempt
         .probe()
         .whenComplete(
-            (done, failure) -> {
+            (_, failure) -> {
               if (failure == null) {
                 workers.execute(() -> runGuarded(() -> onConnected(attempt)));
               } else {

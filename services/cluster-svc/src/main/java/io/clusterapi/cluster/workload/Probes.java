@@ -93,7 +93,7 @@ final class Probes {
     long sentAt = nanos.getAsLong();
     startProbe()
         .whenComplete(
-            (done, failure) -> {
+            (_, failure) -> {
               if (failure == null) {
                 recordSuccess(sentAt);
               } else {

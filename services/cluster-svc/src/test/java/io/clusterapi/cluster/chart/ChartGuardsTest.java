@@ -74,7 +74,7 @@ class ChartGuardsTest {
     ObjectNode chart = Mapper.json().createObjectNode();
     chart.withArray("/spec/valuesFrom").addObject().put("secretName", "values");
     assertThat(
-            new ChartInputs((kind, name) -> Optional.of(chart), "demo").quote("bad sesam", values))
+            new ChartInputs((_, _) -> Optional.of(chart), "demo").quote("bad sesam", values))
         .doesNotContain("sesam")
         .contains("helm history");
     assertThatThrownBy(() -> values.add("Secret c", "a: [sesame"))
@@ -93,7 +93,7 @@ class ChartGuardsTest {
             "KubeadmControlPlane", "spec: {version: v1.36.0}");
     ChartInputs inputs =
         new ChartInputs(
-            (kind, name) ->
+            (kind, _) ->
                 Optional.of((ObjectNode) Manifests.value(objects.get(kind.kind()), Limits.DEFAULT)),
             "a");
     assertThat(inputs.readValues("c1", "v1.35.3").files()).containsExactly("tag: v1.35.3");
@@ -106,11 +106,11 @@ class ChartGuardsTest {
             turns.<String>run(
                 new ClusterKey("a", "1"),
                 Set.of(),
-                beforeWait -> {
+                _ -> {
                   assertThatThrownBy(
-                          () -> turns.run(new ClusterKey("a", "2"), Set.of(), unused -> ""))
+                          () -> turns.run(new ClusterKey("a", "2"), Set.of(), _ -> ""))
                       .hasMessageContaining("free Helm process");
-                  return turns.run(new ClusterKey("b", "1"), Set.of(), unused -> "ran");
+                  return turns.run(new ClusterKey("b", "1"), Set.of(), _ -> "ran");
                 }))
         .isEqualTo("ran");
   }
@@ -127,21 +127,21 @@ class ChartGuardsTest {
   private static String runBesideWaiting(HelmTurns turns, List<String> namespaces) {
     if (namespaces.isEmpty()) {
       try {
-        return turns.run(new ClusterKey("a", "new"), Set.of(), unused -> "ran");
-      } catch (OperationFailure busy) {
+        return turns.run(new ClusterKey("a", "new"), Set.of(), _ -> "ran");
+      } catch (OperationFailure _) {
         return "starved";
       }
     }
     List<String> rest = namespaces.subList(1, namespaces.size());
     try {
       return turns.run(
-          new ClusterKey(namespaces.get(0), "c" + rest.size()),
+          new ClusterKey(namespaces.getFirst(), "c" + rest.size()),
           Set.of(),
           beforeWait -> {
             beforeWait.run();
             return "wait " + runBesideWaiting(turns, rest);
           });
-    } catch (OperationFailure busy) {
+    } catch (OperationFailure _) {
       return "throttled " + runBesideWaiting(turns, rest);
     }
   }

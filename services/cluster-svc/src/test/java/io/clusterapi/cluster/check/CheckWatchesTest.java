@@ -152,7 +152,7 @@ class CheckWatchesTest {
 
   private Finding awaitFinding() {
     await().until(() -> result != null && !result.findings().isEmpty());
-    return result.findings().get(0);
+    return result.findings().getFirst();
   }
 
   private void answer(HttpServerRequest request) {

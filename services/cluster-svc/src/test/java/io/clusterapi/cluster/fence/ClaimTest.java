@@ -56,7 +56,7 @@ class ClaimTest {
       for (int last = 1; last < 6; last++) {
         Instant clock = NOW.plusSeconds(random.nextInt(86_400));
         planes.add(Claim.arrived(clock, "restore"));
-        Optional<Marker> marker = look(planes, last, history.get(history.size() - 1), clock);
+        Optional<Marker> marker = look(planes, last, history.getLast(), clock);
         Optional<Marker> restored = history.get(random.nextInt(history.size()));
         history.add(marker);
         Instant later = clock.plus(Duration.ofDays(2));

@@ -81,7 +81,7 @@ class EntriesTest {
             .setObject("{\"apiVersion\":\"cluster.x-k8s.io/v1beta2\",\"kind\":\"Cluster\"}")
             .setUser("alice"));
 
-    assertThat(store(change("md", "cluster", 20, 1, SCALING)).get(0).at("/cause/user").asText())
+    assertThat(store(change("md", "cluster", 20, 1, SCALING)).getFirst().at("/cause/user").asText())
         .isEqualTo("alice");
   }
 
@@ -91,7 +91,7 @@ class EntriesTest {
     IntStream.range(0, 50).forEach(i -> many.put("f" + i, "x".repeat(5_000)));
     store(change("a", "", 0, 1, "'spec':{}"));
 
-    JsonNode entry = store(change("a", "", 1, 2, "'spec':" + many)).get(0);
+    JsonNode entry = store(change("a", "", 1, 2, "'spec':" + many)).getFirst();
 
     assertThat(entry.path("changes")).hasSize(FieldChanges.MAX_SHOWN);
     assertThat(entry.path("moreChanges").asInt()).isEqualTo(20);

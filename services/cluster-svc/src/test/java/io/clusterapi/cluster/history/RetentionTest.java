@@ -68,7 +68,7 @@ class RetentionTest {
     Map<String, Long> objects = new HashMap<>();
     rows.stream()
         .filter(row -> !row.at().isAfter(at))
-        .forEach(row -> objects.compute(row.uid(), (uid, id) -> row.gone() ? null : row.id()));
+        .forEach(row -> objects.compute(row.uid(), (_, _) -> row.gone() ? null : row.id()));
     return objects;
   }
 

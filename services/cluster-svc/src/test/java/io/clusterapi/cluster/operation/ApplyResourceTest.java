@@ -57,7 +57,7 @@ class ApplyResourceTest {
         "a: [1,\t2] | [1,2]"
       })
   void theOutputOfOtherToolsIsReadAsKubernetesReadsIt(String yaml, String json) {
-    assertThat(ApplyResource.parseObjects(REQUEST, keys(1, OBJECT + yaml)).get(0).get("a"))
+    assertThat(ApplyResource.parseObjects(REQUEST, keys(1, OBJECT + yaml)).getFirst().get("a"))
         .hasToString(json);
   }
 
@@ -69,7 +69,7 @@ class ApplyResourceTest {
 
     assertThat(
             ApplyResource.parseObjects(REQUEST, keys(1, OBJECT + "a: " + text))
-                .get(0)
+                .getFirst()
                 .get("a")
                 .asText())
         .isEqualTo(text);
@@ -107,6 +107,6 @@ class ApplyResourceTest {
   }
 
   private static Map<String, String> keys(int count, String text) {
-    return IntStream.range(0, count).boxed().collect(Collectors.toMap(i -> "k" + i, i -> text));
+    return IntStream.range(0, count).boxed().collect(Collectors.toMap(i -> "k" + i, _ -> text));
   }
 }

@@ -34,7 +34,7 @@ class MetadataPatchesTest {
 
   private final ServiceClient services =
       new ServiceClient(
-          vertx, new InternalTls(key -> Optional.empty()), owner -> Optional.empty(), null) {
+          vertx, new InternalTls(_ -> Optional.empty()), _ -> Optional.empty(), null) {
         @Override
         public ServiceClient as(String user) {
           return this;

@@ -155,7 +155,7 @@ class LinkTest {
     return told.stream()
         .filter(NodesObservation.class::isInstance)
         .map(seen -> ((NodesObservation) seen).nodes())
-        .reduce(List.of(), (earlier, later) -> later)
+        .reduce(List.of(), (_, later) -> later)
         .stream()
         .map(NodeObservation::name)
         .sorted()
@@ -216,7 +216,7 @@ class LinkTest {
     link.open();
 
     await().atMost(SOON).until(() -> !told.isEmpty());
-    assertThat(told.get(0)).isEqualTo(new LinkObservation(true, "", NOW, true, false));
+    assertThat(told.getFirst()).isEqualTo(new LinkObservation(true, "", NOW, true, false));
   }
 
   @Test
@@ -224,7 +224,7 @@ class LinkTest {
     link = link(SETTLED);
     link.open();
     await().atMost(SOON).until(() -> !told.isEmpty());
-    assertThat((LinkObservation) told.get(0))
+    assertThat((LinkObservation) told.getFirst())
         .satisfies(
             observation -> {
               assertThat(observation.connected()).isFalse();
@@ -238,7 +238,7 @@ class LinkTest {
     link = link(Known.NOTHING);
     link.open();
     await().atMost(SOON).until(() -> !told.isEmpty());
-    assertThat(((LinkObservation) told.get(0)).lastProbeSuccess()).isNull();
+    assertThat(((LinkObservation) told.getFirst()).lastProbeSuccess()).isNull();
     listen();
     await().atMost(SOON).until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
     assertThat(told).contains(new LinkObservation(true, "", NOW, false, false));
@@ -291,7 +291,7 @@ class LinkTest {
     link = link(Known.NOTHING);
     link.open();
     await().atMost(SOON).until(() -> !told.isEmpty());
-    assertThat(((LinkObservation) told.get(0)).message())
+    assertThat(((LinkObservation) told.getFirst()).message())
         .contains("cannot stay connected", "fault ID");
     kubeconfig = kubeconfig();
     await().atMost(SOON).until(() -> told.stream().anyMatch(NodesObservation.class::isInstance));
@@ -318,7 +318,7 @@ class LinkTest {
         "uid-c1",
         new WorkloadWatchRequest("c1-kubeconfig", "127.0.0.1:" + port, known),
         new ServiceClient(
-            vertx, new InternalTls(key -> Optional.empty()), owner -> Optional.empty(), null) {
+            vertx, new InternalTls(_ -> Optional.empty()), _ -> Optional.empty(), null) {
           @Override
           public Uni<Optional<Secret>> secret(String namespace, String name) {
             secretsRead.incrementAndGet();
@@ -339,7 +339,7 @@ class LinkTest {
             told.add(observation);
           }
         },
-        marker -> {},
+        _ -> {},
         pace);
   }
 

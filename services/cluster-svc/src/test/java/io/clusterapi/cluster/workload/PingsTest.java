@@ -61,7 +61,7 @@ class PingsTest {
           return CompletableFuture.completedFuture(silent);
         },
         interval,
-        (delay, action) -> {
+        (_, action) -> {
           Runnable timer = action::run;
           timers.add(timer);
           return () -> timers.remove(timer);
@@ -71,6 +71,6 @@ class PingsTest {
 
   private void passInterval() {
     assertThat(timers).hasSize(1);
-    timers.remove(0).run();
+    timers.removeFirst().run();
   }
 }

@@ -92,7 +92,7 @@ class ProbesTest {
     World world = new World("default/one");
     world.until(300);
     List<Double> gaps = world.gaps();
-    assertThat(world.questions.get(0)).isBetween(0.0, 10.0);
+    assertThat(world.questions.getFirst()).isBetween(0.0, 10.0);
     int slowing = gaps.indexOf(gaps.stream().filter(gap -> gap > 10).findFirst().orElseThrow());
     assertThat(gaps.subList(0, slowing)).hasSizeBetween(5, 6).containsOnly(10.0);
     assertThat(gaps.get(slowing)).isBetween(10.0, 30.0);
@@ -104,7 +104,7 @@ class ProbesTest {
     World world = new World("default/one");
     world.until(200);
     world.answers = false;
-    world.until(world.questions.get(world.questions.size() - 1) + 30);
+    world.until(world.questions.getLast() + 30);
     world.answers = true;
     int before = world.questions.size();
     world.until(world.seconds() + 55);
@@ -116,7 +116,7 @@ class ProbesTest {
   void a_server_that_is_silent_from_one_moment_on_is_given_up_within_75_seconds() {
     World world = new World("default/one");
     world.until(200);
-    double last = world.questions.get(world.questions.size() - 1);
+    double last = world.questions.getLast();
     world.until(last + 0.001);
     world.answers = false;
     world.silence = Duration.ofSeconds(5);
@@ -132,7 +132,7 @@ class ProbesTest {
   void a_failed_watch_asks_at_once() {
     World world = new World("default/one");
     world.until(200);
-    double last = world.questions.get(world.questions.size() - 1);
+    double last = world.questions.getLast();
     world.until(last + 3);
     int before = world.questions.size();
     world.probes.probeNow();

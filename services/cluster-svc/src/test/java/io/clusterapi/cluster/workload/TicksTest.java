@@ -15,7 +15,7 @@ class TicksTest {
   private Duration due;
   private final Ticks ticks =
       new Ticks(
-          (delay, action) -> {
+          (delay, _) -> {
             due = now.plus(delay);
             return () -> {};
           },

@@ -43,11 +43,11 @@ record BackupDestination(BackupSettings settings, Vertx vertx)
               vertx,
               OutboundSettings.current().forS3(),
               bucket.ca().map(FileSetting::text),
-              any -> true,
+              _ -> true,
               CALL_TIMEOUT),
           requests,
           Optional.ofNullable(bucket.address().prefix));
-    } catch (PemException e) {
+    } catch (PemException _) {
       throw bucket.ca().orElseThrow().failure("must contain PEM certificates");
     }
   }

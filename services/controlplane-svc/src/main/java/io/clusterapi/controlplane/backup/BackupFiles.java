@@ -74,7 +74,7 @@ record BackupFiles(Set<String> names) {
     try {
       return Optional.of(TIME.parse(text, Instant::from))
           .filter(time -> TIME.format(time).equals(text));
-    } catch (DateTimeParseException foreign) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }

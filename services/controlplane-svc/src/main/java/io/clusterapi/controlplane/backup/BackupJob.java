@@ -229,7 +229,7 @@ final class BackupJob {
     }
     if (!contents.problems().isEmpty()) {
       throw new BackupFailure(
-          contents.problems().get(0).lines().findFirst().orElseThrow()
+          contents.problems().getFirst().lines().findFirst().orElseThrow()
               + " The cluster's infrastructure provider must be running, and must use the same database"
               + " as the other services");
     }

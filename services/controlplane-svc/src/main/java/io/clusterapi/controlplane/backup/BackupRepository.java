@@ -55,7 +55,7 @@ final class BackupRepository {
   /** The newest backup that matches its checksum. A process reads a good file only once. */
   Optional<Instant> findLastGood(Instant now) throws IOException {
     try (ObjectStore store = destination.open()) {
-      return findGood(store, list(store).verified(now), any -> true);
+      return findGood(store, list(store).verified(now), _ -> true);
     }
   }
 
@@ -111,9 +111,9 @@ final class BackupRepository {
         throw new IOException(
             path(takenAt) + " already exists, and a backup never overwrites a file");
       }
-      store.put(path(takenAt, PENDING), out -> {});
+      store.put(path(takenAt, PENDING), _ -> {});
       if (extra) {
-        store.put(path(takenAt, EXTRA), out -> {});
+        store.put(path(takenAt, EXTRA), _ -> {});
       }
       store.put(path(takenAt), content);
       // The format of sha256sum.
@@ -131,7 +131,7 @@ final class BackupRepository {
   void prune(Instant justTaken, int keep) throws IOException {
     try (ObjectStore store = destination.open()) {
       for (Instant expired : list(store).expired(justTaken, keep)) {
-        store.put(path(expired, PENDING), out -> {});
+        store.put(path(expired, PENDING), _ -> {});
         delete(store, expired);
       }
     }

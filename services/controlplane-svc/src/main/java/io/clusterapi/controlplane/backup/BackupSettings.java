@@ -99,7 +99,7 @@ record BackupSettings(
             parseCount(KEEP.in(values)),
             file(values, PASSPHRASE),
             ofS3.isPresent() ? Optional.empty() : Optional.of(file(values, DIRECTORY).path()),
-            ofS3.map(any -> parseBucket(values)),
+            ofS3.map(_ -> parseBucket(values)),
             config.getOptionalValue(DATA_DIRECTORY, String.class).map(Path::of)));
   }
 
@@ -110,7 +110,7 @@ record BackupSettings(
           && dataDirectory.isPresent()
           && Files.getAttribute(directory.get(), "unix:dev")
               .equals(Files.getAttribute(dataDirectory.get(), "unix:dev"));
-    } catch (IOException | UnsupportedOperationException unknown) {
+    } catch (IOException | UnsupportedOperationException _) {
       return false;
     }
   }

@@ -95,7 +95,7 @@ class PlaneServices implements BackupJob.Plane {
         owner ->
             !services.containsKey(owner)
                 && missing.computeIfAbsent(
-                    owner, any -> mayHaveRows(owner, "resource", schemas) || answers(owner)),
+                    owner, _ -> mayHaveRows(owner, "resource", schemas) || answers(owner)),
         this::readInstallation);
   }
 
@@ -136,7 +136,7 @@ class PlaneServices implements BackupJob.Plane {
     try {
       new Steps(owner).take("state", Map.of("id", ""));
       return true;
-    } catch (BackupFailure away) {
+    } catch (BackupFailure _) {
       return false;
     }
   }
@@ -175,7 +175,7 @@ class PlaneServices implements BackupJob.Plane {
             .get(STEP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       } catch (ExecutionException | TimeoutException e) {
         throw failure(PlainWords.of(e) + ". Check that it is running");
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         throw new BackupFailure("the service is stopping");
       }

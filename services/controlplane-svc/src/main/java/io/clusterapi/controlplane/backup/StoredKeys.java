@@ -37,7 +37,7 @@ final class StoredKeys implements BackupJob.Keys {
   public void follow(UnsavedKeys keys) {
     if (!listens) {
       listens = true;
-      commits.onCommit((entries, origin) -> entries.forEach(entry -> pass(entry, keys)));
+      commits.onCommit((entries, _) -> entries.forEach(entry -> pass(entry, keys)));
     }
     for (Kind kind : List.of(Kinds.of(Secret.class), Kinds.of(KubeadmControlPlane.class))) {
       Optional<ResourceQuery.Position> after = Optional.empty();

@@ -90,7 +90,7 @@ final class UnsavedKeys {
     if (object.kind().type() == KubeadmControlPlane.class) {
       List<Condition> conditions = Conditions.read(object.object());
       return Conditions.lastTransition(conditions, "Initialized")
-          .filter(time -> Conditions.isTrue(conditions, "Initialized"));
+          .filter(_ -> Conditions.isTrue(conditions, "Initialized"));
     }
     if (object.kind().type() != Secret.class || object.cluster().isEmpty()) {
       return Optional.empty();

@@ -135,7 +135,7 @@ final class IgnitionConfig {
     }
     try {
       return Base64.getDecoder().decode(file.content().replaceAll("\\s", ""));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new BootstrapException(
           "files: the content of "
               + file.path()
@@ -256,7 +256,7 @@ final class IgnitionConfig {
         Translation.of(given.additionalConfig, Boolean.TRUE.equals(given.strict), version3);
     if (!translation.errors().isEmpty()) {
       throw new BootstrapException(
-          "ignition.containerLinuxConfig.additionalConfig: " + translation.errors().get(0));
+          "ignition.containerLinuxConfig.additionalConfig: " + translation.errors().getFirst());
     }
     append(config, translation.config());
   }

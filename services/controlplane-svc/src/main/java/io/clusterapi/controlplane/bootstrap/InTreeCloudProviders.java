@@ -26,7 +26,7 @@ final class InTreeCloudProviders {
         args.stream()
             .filter(arg -> "cloud-provider".equals(arg.name) && arg.value != null)
             .map(arg -> arg.value)
-            .reduce("", (earlier, later) -> later);
+            .reduce("", (_, later) -> later);
     Integer removed = REMOVED_IN.get(provider);
     if (removed != null && KubeadmApi.parse(kubernetesVersion).getMinor() >= removed) {
       throw new BootstrapException(

@@ -85,7 +85,7 @@ final class UserFiles {
       budget.spend(content.length());
       GoTemplate.Rendered rendered = GoTemplate.parsePlain(content).render(variables, budget);
       if (!rendered.absent().isEmpty()) {
-        GoTemplate.AbsentValue absent = rendered.absent().get(0);
+        GoTemplate.AbsentValue absent = rendered.absent().getFirst();
         throw new TemplateFailure(
             absent.line(),
             absent.expression()

@@ -146,7 +146,7 @@ public final class AdminKubeconfig {
     JsonNode config;
     try {
       config = YAML.readTree(kubeconfig);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       // Jackson's own message quotes the text around the fault, which may be a key.
       throw new PkiException("value: the kubeconfig in the Secret is not valid YAML");
     }
@@ -163,7 +163,7 @@ public final class AdminKubeconfig {
   private static String unbase64(String text) {
     try {
       return new String(Base64.getMimeDecoder().decode(text), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new PkiException(
           "value: client-certificate-data in the Secret's kubeconfig is not valid base64");
     }

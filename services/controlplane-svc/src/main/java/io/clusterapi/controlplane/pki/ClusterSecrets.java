@@ -104,7 +104,7 @@ public final class ClusterSecrets {
       return Optional.of(
           new String(
               Base64.getDecoder().decode(secret.getData().get(key)), StandardCharsets.UTF_8));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new PkiException(describe(secret) + ": key " + key + " is not base64");
     }
   }

@@ -25,7 +25,7 @@ final class KeyMatch {
       verifier.initVerify(publicKey);
       verifier.update(probe);
       return verifier.verify(signature);
-    } catch (GeneralSecurityException mismatch) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }

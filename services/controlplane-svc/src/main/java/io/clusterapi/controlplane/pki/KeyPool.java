@@ -78,7 +78,7 @@ public final class KeyPool implements KeySource, AutoCloseable {
         awaitQuiet();
         ready.add(KeyAlgorithm.RSA_2048.generate(random));
       }
-    } catch (InterruptedException closed) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

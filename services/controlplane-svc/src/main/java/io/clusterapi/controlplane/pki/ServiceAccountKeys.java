@@ -33,7 +33,7 @@ public final class ServiceAccountKeys {
       signature.initVerify(key);
       signature.update(token.substring(0, Math.max(0, end)).getBytes(UTF_8));
       return signature.verify(Base64.getUrlDecoder().decode(token.substring(end + 1)));
-    } catch (GeneralSecurityException | IllegalArgumentException e) {
+    } catch (GeneralSecurityException | IllegalArgumentException _) {
       return false;
     }
   }

@@ -53,7 +53,7 @@ public final class FolderStore implements ObjectStore {
   public InputStream open(String name) throws IOException {
     try {
       return Files.newInputStream(root.resolve(name));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       throw new NoSuchFileException(name);
     } catch (FileSystemException e) {
       throw failure("read", name, e);
@@ -64,7 +64,7 @@ public final class FolderStore implements ObjectStore {
   public List<String> list(String folder) throws IOException {
     try (Stream<Path> files = Files.list(root.resolve(folder))) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return List.of();
     } catch (FileSystemException e) {
       throw failure("list", folder, e);

@@ -39,7 +39,7 @@ record S3Answer(int status, MultiMap headers, Buffer body) {
         }
       }
       return List.copyOf(texts);
-    } catch (XMLStreamException e) {
+    } catch (XMLStreamException _) {
       return List.of();
     }
   }

@@ -79,7 +79,7 @@ public final class S3Connection implements AutoCloseable {
             .prepare(HttpMethod.valueOf(signed.method().name()), signed.getUri())
             .setFollowRedirects(false);
     chooseServer(signed, options);
-    signed.forEachHeader((name, values) -> options.putHeader(name, values.get(0)));
+    signed.forEachHeader((name, values) -> options.putHeader(name, values.getFirst()));
     CompletableFuture<S3Answer> answer = new CompletableFuture<>();
     client
         .open(options)
@@ -90,10 +90,10 @@ public final class S3Connection implements AutoCloseable {
     } catch (ExecutionException e) {
       failures++;
       throw new IOException(explain(e.getCause()), e);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw new InterruptedIOException(
           "spec.s3.endpoint did not answer within " + callTimeout.toSeconds() + " s");
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the service is stopping");
     } finally {
@@ -140,7 +140,7 @@ public final class S3Connection implements AutoCloseable {
         .onSuccess(answer::complete);
     request.end(body);
     answer.whenComplete(
-        (whole, failure) -> {
+        (_, failure) -> {
           if (failure != null) {
             request.reset();
           }

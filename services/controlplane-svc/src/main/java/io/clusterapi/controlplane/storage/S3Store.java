@@ -109,10 +109,10 @@ public final class S3Store implements ObjectStore {
           .filter(name -> name.length() <= LONGEST_NAME)
           .forEach(names::add);
       List<String> next = page.texts("NextContinuationToken");
-      if (next.isEmpty() || next.get(0).isEmpty()) {
+      if (next.isEmpty() || next.getFirst().isEmpty()) {
         return names.stream().sorted().toList();
       }
-      request.putRawQueryParameter("continuation-token", next.get(0));
+      request.putRawQueryParameter("continuation-token", next.getFirst());
     }
     throw new IOException("cannot list %s: it has over %d objects".formatted(folder, MOST_NAMES));
   }
@@ -208,7 +208,7 @@ public final class S3Store implements ObjectStore {
     try {
       pause.take(
           Duration.ofMillis(Math.min(Math.max(own, wanted.toMillis()), LONGEST_PAUSE_MILLIS)));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the service is stopping");
     }

@@ -97,7 +97,7 @@ public final class SnapshotArchive {
               .readerFor(SnapshotManifest.class)
               .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
               .readValue(json);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The parser's message may quote a private key.
       throw SealException.damaged("the snapshot's manifest is malformed");
     }
@@ -144,7 +144,7 @@ public final class SnapshotArchive {
         return ids.get(i);
       }
     }
-    return ids.get(ids.size() - 1);
+    return ids.getLast();
   }
 
   public void delete(String cluster, String id) throws IOException {

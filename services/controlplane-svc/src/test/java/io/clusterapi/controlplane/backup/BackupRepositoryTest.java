@@ -64,7 +64,7 @@ class BackupRepositoryTest {
         take(hour, 1);
         assertThat(calls).isGreaterThan(12);
         return;
-      } catch (Killed expected) {
+      } catch (Killed _) {
         assertThat(repository().findLastGood(at(hour))).get().isIn(at(hour - 1), at(hour));
       }
       take(hour + 1, 1);
@@ -81,7 +81,7 @@ class BackupRepositoryTest {
             bytes -> flip(bytes, bytes.length / 2),
             bytes -> flip(bytes, bytes.length - 30),
             bytes -> Arrays.copyOf(bytes, bytes.length / 2),
-            bytes -> new byte[0]);
+            _ -> new byte[0]);
     for (UnaryOperator<byte[]> damage : damages) {
       assertThatThrownBy(() -> add(repository(), 2, damage)).hasMessageContaining("differs");
       repository().cleanUp();
@@ -130,7 +130,7 @@ class BackupRepositoryTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {ObjectStore.class},
-                (proxy, method, arguments) -> {
+                (_, method, arguments) -> {
                   if (callsLeft-- == 0) {
                     throw new Killed();
                   }

@@ -56,7 +56,7 @@ final class GeneratedPlane implements BackupJob.Plane, RemoteBackups.Transport {
     attempts++;
     duringBackup.run();
     return new BackupSource(
-        "0.7.0", Map.of(), Map.of(Owner.CLUSTER, new RemoteBackups(this)), owner -> false);
+        "0.7.0", Map.of(), Map.of(Owner.CLUSTER, new RemoteBackups(this)), _ -> false);
   }
 
   @Override

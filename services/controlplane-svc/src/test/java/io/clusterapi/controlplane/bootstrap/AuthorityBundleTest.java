@@ -52,6 +52,6 @@ class AuthorityBundleTest {
         "v1.34.0",
         "v1.34.0",
         Specs.CERTIFICATES.with(bundle),
-        (name, key) -> Optional.empty());
+        (_, _) -> Optional.empty());
   }
 }

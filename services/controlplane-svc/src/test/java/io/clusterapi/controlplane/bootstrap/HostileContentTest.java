@@ -155,7 +155,7 @@ class HostileContentTest {
     Rendered data =
         Rendered.of(BootstrapData.joinWorker(Specs.input(spec, "v1.31.2"), Specs.DISCOVERY));
 
-    assertThat(((List<?>) data.config().get("runcmd")).get(0))
+    assertThat(((List<?>) data.config().get("runcmd")).getFirst())
         .isEqualTo(before + " ip-10-0-0-1 " + after);
   }
 

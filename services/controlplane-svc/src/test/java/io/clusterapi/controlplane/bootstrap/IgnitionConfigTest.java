@@ -37,7 +37,7 @@ class IgnitionConfigTest {
 
   private static JsonNode file(JsonNode config, String path) {
     List<JsonNode> files = entries(config.at("/storage/files"), "path", path);
-    return files.get(files.size() - 1);
+    return files.getLast();
   }
 
   private static String text(JsonNode resource) {
@@ -82,7 +82,7 @@ class IgnitionConfigTest {
   @Test
   void theUsersFilesArriveUnchanged() {
     JsonNode config = init(null);
-    JsonNode chart = entries(config.at("/storage/files"), "path", "/etc/chart").get(0);
+    JsonNode chart = entries(config.at("/storage/files"), "path", "/etc/chart").getFirst();
 
     assertThat(text(chart.path("contents"))).isEqualTo("{{ .Values[\"a\"] }}\n");
     assertThat(chart.at("/user/name").asText()).isEqualTo("core");
@@ -107,10 +107,10 @@ class IgnitionConfigTest {
     List<JsonNode> kubeadm = entries(config.at("/systemd/units"), "name", "kubeadm.service");
 
     assertThat(kubeadm).hasSize(1);
-    assertThat(kubeadm.get(0).path("contents").asText())
+    assertThat(kubeadm.getFirst().path("contents").asText())
         .as("/etc may be mounted noexec")
         .contains("ExecStart=/bin/bash /etc/kubeadm.sh");
-    assertThat(kubeadm.get(0).fieldNames()).toIterable().contains("enabled", "contents", "dropins");
+    assertThat(kubeadm.getFirst().fieldNames()).toIterable().contains("enabled", "contents", "dropins");
     assertThat(config.at("/passwd/users/0/sshAuthorizedKeys"))
         .isEqualTo(Specs.tree("[key-1, key-2]"));
     assertThat(config.at("/storage/disks/0/partitions"))

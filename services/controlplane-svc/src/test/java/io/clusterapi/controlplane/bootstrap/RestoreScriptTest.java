@@ -145,7 +145,7 @@ class RestoreScriptTest {
     Object commands =
         ignition
             ? readIgnitionFile(data, "/etc/kubeadm.sh")
-            : ((List<?>) Rendered.of(data).config().get("runcmd")).get(0);
+            : ((List<?>) Rendered.of(data).config().get("runcmd")).getFirst();
     Files.writeString(root.resolve("." + RestoreScript.PATH), prelude + belowRoot(script));
     Process shell =
         new ProcessBuilder("sh", "-c", "PATH=$PWD/bin:$PATH\n" + belowRoot(commands))

@@ -62,7 +62,7 @@ class UserFilesTest {
                 "files: [{path: /a, contentFormat: Template, contentFrom: {secret: {name: s, key: k}}}]")
             .files;
 
-    assertThatThrownBy(() -> UserFiles.of(files, source -> Optional.of("{{hunter2}}"), "v1.35.3"))
+    assertThatThrownBy(() -> UserFiles.of(files, _ -> Optional.of("{{hunter2}}"), "v1.35.3"))
         .hasMessageStartingWith("files[0].contentFrom.secret: line 1: ")
         .hasMessageNotContaining("hunter2")
         .hasNoCause();
@@ -73,6 +73,6 @@ class UserFilesTest {
     file.path = "/a";
     file.contentFormat = "Template";
     file.content = template;
-    return UserFiles.of(List.of(file), source -> Optional.empty(), "v1.35.3").get(0).content();
+    return UserFiles.of(List.of(file), _ -> Optional.empty(), "v1.35.3").getFirst().content();
   }
 }

@@ -49,7 +49,7 @@ import java.util.function.Consumer;
 /** The neighbours of controlplane-svc, played: machine-svc, hosts, the workload cluster, etcd. */
 public final class FakeCluster {
   static final SecureRandom RANDOM = new SecureRandom();
-  public static final KeySource KEYS = algorithm -> KeyAlgorithm.ECDSA_P256.generate(RANDOM);
+  public static final KeySource KEYS = _ -> KeyAlgorithm.ECDSA_P256.generate(RANDOM);
   public static final ClusterCertificates CERTIFICATES =
       ClusterCertificates.none()
           .generateMissing(

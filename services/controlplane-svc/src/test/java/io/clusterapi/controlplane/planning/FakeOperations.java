@@ -92,7 +92,7 @@ final class FakeOperations {
               .handlers
               .getOrDefault(
                   intent.type(),
-                  any ->
+                  _ ->
                       cluster.table.succeed(
                           intent, new InPlaceUpdater.Verdict(cluster.obstacle).toJson(), List.of()))
               .accept(intent);
@@ -141,7 +141,7 @@ final class FakeOperations {
       default ->
           cluster
               .handlers
-              .getOrDefault(intent.type(), any -> cluster.table.succeed(intent, "{}", List.of()))
+              .getOrDefault(intent.type(), _ -> cluster.table.succeed(intent, "{}", List.of()))
               .accept(intent);
     }
   }

@@ -152,7 +152,7 @@ final class FakeReports {
     return cluster.sick.contains(machine)
         ? List.of(
             Condition.newBuilder(failed("HealthCheckSucceeded", "UnhealthyNode"))
-                .setLastTransitionTime(sickSince.computeIfAbsent(machine, any -> cluster.table.now))
+                .setLastTransitionTime(sickSince.computeIfAbsent(machine, _ -> cluster.table.now))
                 .build(),
             failed("OwnerRemediated", "WaitingForRemediation"))
         : List.of();

@@ -77,7 +77,7 @@ class S3StoreTest {
             .join()
             .actualPort();
     Proxy proxy = new Proxy(Proxy.Type.HTTP, "127.0.0.1", port, "", "");
-    outbound = new HttpClients(any -> Optional.of(proxy), Pem.certificates(trusted.orElseThrow()));
+    outbound = new HttpClients(_ -> Optional.of(proxy), Pem.certificates(trusted.orElseThrow()));
     trusted = Optional.empty();
     S3Store store = serve(request -> request.response().end("data"));
 
@@ -200,13 +200,13 @@ class S3StoreTest {
         .isSorted()
         .hasSize(5)
         .endsWith(Duration.ofSeconds(9), Duration.ofSeconds(20));
-    assertThat(pauses.get(0)).isPositive();
+    assertThat(pauses.getFirst()).isPositive();
   }
 
   @Test
   void aFullServerGetsNoOtherTry() {
     S3Store store = serve(request -> request.response().setStatusCode(507).end());
-    assertThatThrownBy(() -> store.put("a", out -> {})).hasMessageContaining("free space");
+    assertThatThrownBy(() -> store.put("a", _ -> {})).hasMessageContaining("free space");
     assertThat(calls).hasSize(1);
   }
 
@@ -345,7 +345,7 @@ class S3StoreTest {
             .requestHandler(
                 request -> {
                   calls.add(request.method() + " " + request.uri());
-                  request.endHandler(end -> answer.accept(request));
+                  request.endHandler(_ -> answer.accept(request));
                 })
             .listen(0, "127.0.0.1")
             .toCompletionStage()
@@ -357,7 +357,7 @@ class S3StoreTest {
     spec.bucket = "etcd";
     spec.pathStyle = true;
     return new S3Store(
-        new S3Connection(VERTX, outbound, trusted, address -> allowed, timeout),
+        new S3Connection(VERTX, outbound, trusted, _ -> allowed, timeout),
         new S3Requests(spec, "id", "key"),
         Optional.of("p"),
         pauses::add);

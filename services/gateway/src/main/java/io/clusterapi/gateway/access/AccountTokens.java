@@ -62,7 +62,7 @@ public final class AccountTokens {
   }
 
   public String sign(User account, Instant end) {
-    String secret = secrets.get().get(0);
+    String secret = secrets.get().getFirst();
     if (secret.length() < SHORTEST_SECRET) {
       throw ApiFailure.of(
           403,
@@ -94,11 +94,11 @@ public final class AccountTokens {
     JsonWebSignature signature = new JsonWebSignature();
     try {
       signature.setCompactSerialization(token);
-    } catch (JoseException | RuntimeException notOurs) {
+    } catch (JoseException | RuntimeException _) {
       return Optional.empty();
     }
     return signature.getObjectHeader("kid") instanceof String id && id.startsWith(KEY_PREFIX)
-        ? Optional.of(Future.succeededFuture().compose(now -> confirm(verify(signature, token))))
+        ? Optional.of(Future.succeededFuture().compose(_ -> confirm(verify(signature, token))))
         : Optional.empty();
   }
 
@@ -118,7 +118,7 @@ public final class AccountTokens {
       if (signature.verifySignature() && token.endsWith("." + signature.getEncodedSignature())) {
         return Mapper.json().readTree(signature.getPayload());
       }
-    } catch (JoseException | IOException | ClassCastException unreadable) {
+    } catch (JoseException | IOException | ClassCastException _) {
       // The library's message may quote the token.
     }
     throw refuse("the token was altered or truncated, so its signature does not match");

@@ -42,7 +42,7 @@ public final class Authentication {
   private Optional<HostUsers> host = Optional.empty();
   private Optional<SessionUsers> sessions = Optional.empty();
   private Optional<LoginTokens> logins = Optional.empty();
-  private Consumer<User> issuerListener = user -> {};
+  private Consumer<User> issuerListener = _ -> {};
 
   private Authentication(Supplier<Map<String, User>> byTokenHash) {
     this.byTokenHash = byTokenHash;
@@ -107,7 +107,7 @@ public final class Authentication {
         new ReloadedFiles<>(
             "capi.gateway.tokens-file",
             List.of(Path.of(tokensFile.get())),
-            texts -> parse(tokensFile.get(), texts.get(0).lines().toList())));
+            texts -> parse(tokensFile.get(), texts.getFirst().lines().toList())));
   }
 
   static Map<String, User> parse(String file, List<String> lines) {
@@ -271,7 +271,7 @@ public final class Authentication {
         }
       }
       return chain;
-    } catch (SSLPeerUnverifiedException e) {
+    } catch (SSLPeerUnverifiedException _) {
       // The client sent no certificate.
       return List.of();
     }
@@ -281,7 +281,7 @@ public final class Authentication {
     if (!clients.get().vouchFor(chain)) {
       return Optional.empty();
     }
-    Subject subject = Subject.of(chain.get(0));
+    Subject subject = Subject.of(chain.getFirst());
     if (subject.name().isBlank()) {
       return Optional.empty();
     }

@@ -58,10 +58,10 @@ public final class Authorities {
     if (verifier == null || chain.isEmpty()) {
       return false;
     }
-    X509Certificate certificate = chain.get(0);
+    X509Certificate certificate = chain.getFirst();
     try {
       certificate.checkValidity();
-    } catch (CertificateExpiredException | CertificateNotYetValidException e) {
+    } catch (CertificateExpiredException | CertificateNotYetValidException _) {
       return false;
     }
     return verified.contains(certificate) || verify(chain);
@@ -70,10 +70,10 @@ public final class Authorities {
   private boolean verify(List<X509Certificate> chain) {
     try {
       verifier.checkClientTrusted(
-          chain.toArray(X509Certificate[]::new), chain.get(0).getPublicKey().getAlgorithm());
-      verified.add(chain.get(0));
+          chain.toArray(X509Certificate[]::new), chain.getFirst().getPublicKey().getAlgorithm());
+      verified.add(chain.getFirst());
       return true;
-    } catch (CertificateException e) {
+    } catch (CertificateException _) {
       return false;
     }
   }

@@ -81,7 +81,7 @@ public final class Authorization {
     // A silent service must not slow each write of the file's users.
     return (stored.isCutOff() ? bound.timeout(OUTAGE_MILLIS, TimeUnit.MILLISECONDS) : bound)
         .recover(
-            outage ->
+            _ ->
                 stored.lastKnown().allows(user, right)
                     ? Future.failedFuture(StoredRights.describeOutage())
                     : Future.succeededFuture(false));

@@ -54,8 +54,8 @@ final class Bindings implements Grants {
         name = User.ofAccount(home.isEmpty() ? namespace : home, name, "").name();
       }
       bound
-          .computeIfAbsent(new Holder(kind.equals("Group"), name), any -> new HashMap<>())
-          .computeIfAbsent(namespace, any -> new LinkedHashSet<>())
+          .computeIfAbsent(new Holder(kind.equals("Group"), name), _ -> new HashMap<>())
+          .computeIfAbsent(namespace, _ -> new LinkedHashSet<>())
           .add(binding.path("roleRef"));
     }
   }

@@ -67,10 +67,10 @@ public final class Impersonation {
                     needed.add(newRight(SelfReviews.AUTHENTICATION, "userextras", key, value))));
     Future<Void> allowed = Future.succeededFuture();
     for (Right right : needed) {
-      allowed = allowed.compose(before -> authorization.check(user, right));
+      allowed = allowed.compose(_ -> authorization.check(user, right));
     }
     return allowed.map(
-        all -> new User(name, uid, groups(name, groups), extra, Optional.of(user), user.origin()));
+        _ -> new User(name, uid, groups(name, groups), extra, Optional.of(user), user.origin()));
   }
 
   /** The right to act as a user; for a service account it names namespace and name. */
@@ -111,7 +111,7 @@ public final class Impersonation {
       if (name.startsWith(EXTRA)) {
         extra
             .computeIfAbsent(
-                decodeExtraKey(name.substring(EXTRA.length())), key -> new ArrayList<>())
+                decodeExtraKey(name.substring(EXTRA.length())), _ -> new ArrayList<>())
             .add(header.getValue());
       }
     }
@@ -122,7 +122,7 @@ public final class Impersonation {
   public static String decodeExtraKey(String key) {
     try {
       return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return key;
     }
   }

@@ -87,7 +87,7 @@ public final class IssuerClient implements SimpleGet {
       URI target = URI.create(address);
       WholeAnswer answer =
           read(target, 0)
-              .recover(failure -> read(target, 0))
+              .recover(_ -> read(target, 0))
               .toCompletionStage()
               .toCompletableFuture()
               .get(DOCUMENT_SECONDS, TimeUnit.SECONDS);
@@ -99,7 +99,7 @@ public final class IssuerClient implements SimpleGet {
           answer.body().toString());
     } catch (ExecutionException | TimeoutException | IllegalArgumentException | VertxException e) {
       throw new IOException(address + " cannot be read", e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the gateway is stopping");
     }
@@ -132,7 +132,7 @@ public final class IssuerClient implements SimpleGet {
 
   /** Existing installations may set {@code https.proxyHost} to reach the issuer's keys. */
   private static Optional<ProxyOptions> findJvmProxy(URI address) {
-    Proxy proxy = ProxySelector.getDefault().select(address).get(0);
+    Proxy proxy = ProxySelector.getDefault().select(address).getFirst();
     return Optional.ofNullable((InetSocketAddress) proxy.address())
         .map(
             server ->

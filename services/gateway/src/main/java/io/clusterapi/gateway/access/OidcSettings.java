@@ -92,7 +92,7 @@ public record OidcSettings(
     URI address;
     try {
       address = URI.create(text);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new IllegalStateException(key + ": expected https://HOST/..., found \"" + text + "\"");
     }
     boolean loopback =

@@ -146,7 +146,7 @@ final class OidcTokens {
       // Not the library's message: it quotes the token's claims, which identify a person.
       LOG.debugf("an OIDC token was refused: error codes %s", codes(e));
       throw TokenRejections.explain(e, settings);
-    } catch (MalformedClaimException e) {
+    } catch (MalformedClaimException _) {
       throw TokenRejections.reject("a claim of the token has the wrong type");
     } catch (IOException e) {
       throw reportMissingKeys(e);

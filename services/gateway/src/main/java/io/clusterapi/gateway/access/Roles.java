@@ -101,7 +101,7 @@ public final class Roles implements Grants {
         new ReloadedFiles<>(
             "capi.gateway.roles-file",
             List.of(Path.of(file.get())),
-            texts -> readGrants(file.get(), texts.get(0).getBytes(UTF_8))));
+            texts -> readGrants(file.get(), texts.getFirst().getBytes(UTF_8))));
   }
 
   static Roles parse(String file, byte[] yaml) throws IOException {

@@ -154,8 +154,8 @@ public final class SelfReviews {
                 .toList();
         if (!verbs.isEmpty()) {
           allowed
-              .computeIfAbsent(resource.group(), group -> new LinkedHashMap<>())
-              .computeIfAbsent(verbs, any -> new ArrayList<>())
+              .computeIfAbsent(resource.group(), _ -> new LinkedHashMap<>())
+              .computeIfAbsent(verbs, _ -> new ArrayList<>())
               .add(resource.name());
         }
       }

@@ -119,7 +119,7 @@ public final class StoredRights {
       next = null;
     }
     Future.succeededFuture()
-        .compose(now -> ask(copy.stamp(), Long.MAX_VALUE))
+        .compose(_ -> ask(copy.stamp(), Long.MAX_VALUE))
         .onComplete(
             read -> {
               cutOff = read.failed();

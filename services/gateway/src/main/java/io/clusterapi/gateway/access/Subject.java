@@ -33,7 +33,7 @@ public record Subject(String name, List<String> organizations) {
           }
         }
       }
-    } catch (NamingException e) {
+    } catch (NamingException _) {
       return new Subject("", List.of());
     }
     return new Subject(name, List.copyOf(organizations));

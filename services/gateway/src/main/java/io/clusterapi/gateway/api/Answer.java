@@ -27,7 +27,7 @@ public record Answer(int code, ObjectNode body, List<String> warnings) {
       if (body != null && Mapper.json().readTree(body) instanceof ObjectNode object) {
         return new Answer(code, object, warnings);
       }
-    } catch (IOException notJson) {
+    } catch (IOException _) {
       // Not logged: the parser's message quotes its input, which may be a Secret.
     }
     return new Answer(code, Mapper.json().createObjectNode(), warnings);

@@ -23,7 +23,7 @@ public final class Failures {
     Representation wanted = Representation.JSON;
     try {
       wanted = Representation.negotiate(request.getHeader("Accept"));
-    } catch (ApiFailure notAcceptable) {
+    } catch (ApiFailure _) {
       // A client that accepts neither JSON nor YAML gets the failure in JSON.
     }
     // An unread body would block the connection.

@@ -68,7 +68,7 @@ public final class EventLists {
             .toList();
     return Future.join(replies)
         .transform(
-            done -> {
+            _ -> {
               List<ObjectNode> events = new ArrayList<>();
               List<String> warnings = new ArrayList<>();
               EventVersion version = new EventVersion();
@@ -129,7 +129,7 @@ public final class EventLists {
     WatchConnection.prepare(request);
     Future.join(answers)
         .onComplete(
-            done -> {
+            _ -> {
               Map<Owner, HttpClientResponse> parts = new TreeMap<>();
               List<String> warnings = new ArrayList<>();
               for (int i = 0; i < asked.size(); i++) {

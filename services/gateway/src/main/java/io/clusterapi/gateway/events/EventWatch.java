@@ -75,8 +75,8 @@ final class EventWatch {
       closeSources();
       return;
     }
-    response.closeHandler(gone -> closeSources());
-    response.exceptionHandler(gone -> closeSources());
+    response.closeHandler(_ -> closeSources());
+    response.exceptionHandler(_ -> closeSources());
     warnings.forEach(warning -> ResponseWriter.warn(response, warning));
     response.putHeader("Content-Type", representation.contentType());
     response.putHeader("Cache-Control", "no-cache, private");
@@ -89,8 +89,8 @@ final class EventWatch {
 
   private void relay(Owner owner, HttpClientResponse part) {
     part.handler(RecordParser.newDelimited("\n", line -> relayLine(owner, line)));
-    part.exceptionHandler(cut -> finish());
-    part.endHandler(over -> finish());
+    part.exceptionHandler(_ -> finish());
+    part.endHandler(_ -> finish());
     part.resume();
   }
 
@@ -101,7 +101,7 @@ final class EventWatch {
     try {
       ObjectNode event = (ObjectNode) Mapper.json().readTree(line.getBytes());
       relayEvent(owner, event.path("type").asText(), (ObjectNode) event.path("object"));
-    } catch (IOException | ClassCastException e) {
+    } catch (IOException | ClassCastException _) {
       LOG.warnf("%s sent an event in an unknown format; the watch ends", owner);
       finish();
     }

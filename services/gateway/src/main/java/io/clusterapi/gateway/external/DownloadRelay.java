@@ -40,12 +40,12 @@ final class DownloadRelay {
                                 ? answer
                                     .end()
                                     .onSuccess(
-                                        ended ->
+                                        _ ->
                                             Failures.answer(request, ApiFailure.noSuchResource()))
                                 : stream(answer, request.response()))
-                    .onFailure(failure -> call.reset()))
+                    .onFailure(_ -> call.reset()))
         .onFailure(
-            failure ->
+            _ ->
                 Failures.answer(request, ApiFailure.unavailable(1, service + " does not answer")));
   }
 

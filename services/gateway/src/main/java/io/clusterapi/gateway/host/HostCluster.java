@@ -183,7 +183,7 @@ public final class HostCluster implements Host {
   private static String readName(ApiCall write) {
     try {
       return Bodies.object(write.body(), write.contentType()).at("/metadata/name").asText();
-    } catch (ApiFailure | ManifestInvalid unreadable) {
+    } catch (ApiFailure | ManifestInvalid _) {
       // The owner of the kind refuses the body, with the reason.
       return "";
     }

@@ -123,7 +123,7 @@ final class HostDefinitions implements CollectionListener {
       return;
     }
     if (answer == null || !(answer.ok() || answer.code() == 404 || answer.code() == 403)) {
-      vertx.setTimer(RETRY_MILLIS, id -> read(name, metadata));
+      vertx.setTimer(RETRY_MILLIS, _ -> read(name, metadata));
       return;
     }
     Set<String> served = new TreeSet<>(HostGroups.versions().get(group(name)));

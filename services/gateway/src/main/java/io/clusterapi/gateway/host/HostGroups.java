@@ -33,7 +33,7 @@ public final class HostGroups {
 
   private static void add(Kind kind) {
     VERSIONS
-        .computeIfAbsent(kind.group(), any -> new LinkedHashSet<>())
+        .computeIfAbsent(kind.group(), _ -> new LinkedHashSet<>())
         .addAll(
             kind.servedVersions().stream()
                 .filter(version -> !LeftVersions.NONE.contains(kind.apiVersion(version)))

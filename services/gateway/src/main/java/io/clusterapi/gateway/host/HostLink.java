@@ -38,7 +38,7 @@ public class HostLink {
     this.cluster =
         HostSettings.read(config, System.getenv())
             .map(
-                settings ->
+                _ ->
                     new HostCluster(
                         vertx,
                         client,

@@ -87,7 +87,7 @@ final class HostStandIns implements CollectionListener {
     }
     lastProblem = problem;
     missing.add(name);
-    vertx.setTimer(RETRY_MILLIS, id -> resume());
+    vertx.setTimer(RETRY_MILLIS, _ -> resume());
   }
 
   private void resume() {

@@ -88,10 +88,10 @@ class ApiMetrics {
           }
         };
     if (verb.equals(WATCH)) {
-      context.addHeadersEndHandler(ready -> count.accept(codeOf(response.getStatusCode())));
+      context.addHeadersEndHandler(_ -> count.accept(codeOf(response.getStatusCode())));
     }
     context.addEndHandler(
-        done -> count.accept(response.ended() ? codeOf(response.getStatusCode()) : ABORTED));
+        _ -> count.accept(response.ended() ? codeOf(response.getStatusCode()) : ABORTED));
     context.next();
   }
 
@@ -105,7 +105,7 @@ class ApiMetrics {
           .map(path -> Right.of(request.method().name(), path, query).verb())
           .filter(VERBS::contains)
           .orElse(OTHER);
-    } catch (ApiFailure | IllegalArgumentException malformed) {
+    } catch (ApiFailure | IllegalArgumentException _) {
       return OTHER;
     }
   }

@@ -50,7 +50,7 @@ final class Documents {
 
   private Documents(Vertx vertx, List<Kind> kinds, Discovery discovery) {
     this.vertx = vertx;
-    this.openApi = new OpenApi(kinds, discovery, path -> true);
+    this.openApi = new OpenApi(kinds, discovery, _ -> true);
     this.discovery = discovery;
     this.hash = openApi.hash();
   }

@@ -190,7 +190,7 @@ public final class Gateway {
     continueAfter(
         context,
         authorization.checkDocument(user, request.method().name(), request.path()),
-        allowed -> {
+        _ -> {
           if (!List.of("GET", "HEAD").contains(request.method().name())
               || !visible.answer(request)) {
             throw ApiFailure.noSuchResource();
@@ -202,7 +202,7 @@ public final class Gateway {
     HttpServerRequest request = context.request();
     for (String warning : host.checkGroupVersion(user, path)) {
       // Added last, since the proxy replaces earlier headers.
-      context.addHeadersEndHandler(ready -> ResponseWriter.warn(request.response(), warning));
+      context.addHeadersEndHandler(_ -> ResponseWriter.warn(request.response(), warning));
     }
     Map<String, String> query = new LinkedHashMap<>();
     request.params().forEach(entry -> query.putIfAbsent(entry.getKey(), entry.getValue()));
@@ -228,12 +228,12 @@ public final class Gateway {
     }
     Right right = Right.of(request.method().name(), path, query);
     if (!right.readOnly() || right.ofSecrets()) {
-      context.addEndHandler(done -> audit(user, right, request.response().getStatusCode()));
+      context.addEndHandler(_ -> audit(user, right, request.response().getStatusCode()));
     }
     continueAfter(
         context,
         authorization.check(user, right),
-        allowed -> {
+        _ -> {
           if (right.readOnly()) {
             guard(context, current -> authorization.check(current, right));
           }
@@ -290,11 +290,11 @@ public final class Gateway {
   private void forwardMoveStep(RoutingContext context, User user, ApiPath path) {
     HttpServerRequest request = context.request();
     List<Right> rights = MoveSteps.rights(path);
-    context.addEndHandler(done -> audit(user, rights.get(0), request.response().getStatusCode()));
+    context.addEndHandler(_ -> audit(user, rights.getFirst(), request.response().getStatusCode()));
     continueAfter(
         context,
         Future.all(rights.stream().map(right -> authorization.check(user, right)).toList()),
-        allowed ->
+        _ ->
             respond(
                 vertx,
                 request,
@@ -349,7 +349,7 @@ public final class Gateway {
             request,
             caller,
             limit,
-            body -> large.run(caller, body.length, load -> use.apply(body)));
+            body -> large.run(caller, body.length, _ -> use.apply(body)));
   }
 
   private static boolean isHealth(String path) {

@@ -116,11 +116,11 @@ final class ObjectRequests {
               large.run(
                   RequestSteps.caller(call.user()),
                   whole.body().length,
-                  load -> tokens.answer(whole)));
+                  _ -> tokens.answer(whole)));
       return;
     }
     if (!right.readOnly()) {
-      context.addHeadersEndHandler(ready -> authorization.noteWrite(kind));
+      context.addHeadersEndHandler(_ -> authorization.noteWrite(kind));
     }
     if (own) {
       installation
@@ -132,8 +132,8 @@ final class ObjectRequests {
         context,
         restarts
             .awaitOwner(context, call, right)
-            .compose(there -> namespaces.admit(context, call))
-            .compose(admitted -> findUserReviews(call)),
+            .compose(_ -> namespaces.admit(context, call))
+            .compose(_ -> findUserReviews(call)),
         reviews -> {
           if (socket) {
             forwarding.forwardSocketWatch(request, kind, call.user());
@@ -153,7 +153,7 @@ final class ObjectRequests {
     List<Future<Optional<WriteReview>>> found =
         userReviews.stream().map(review -> review.find(call)).toList();
     return Future.all(found)
-        .map(all -> found.stream().flatMap(review -> review.result().stream()).toList());
+        .map(_ -> found.stream().flatMap(review -> review.result().stream()).toList());
   }
 
   /** Reads the body, sends the request, and writes the answer. */
@@ -194,7 +194,7 @@ final class ObjectRequests {
       boolean streams = declared < 0 && !call.method().equals("DELETE");
       long buffered = streams ? BUFFERED_BYTES : Math.min(Math.max(0, declared), BUFFERED_BYTES);
       Runnable release = memory.reserve(RequestSteps.caller(call.user()), buffered);
-      context.addEndHandler(ended -> release.run());
+      context.addEndHandler(_ -> release.run());
     }
     forwarding.forward(context.request(), call.kind(), call.user());
   }

@@ -30,7 +30,7 @@ final class RequestSteps {
       // The body waits for the check. If nobody reads it, it must not block the connection.
       request.pause();
       context.addEndHandler(
-          done -> {
+          _ -> {
             if (!request.isEnded()) {
               request.resume();
             }

@@ -50,9 +50,9 @@ record Restarts(Owners owners, Forwarding forwarding, Host host) {
         host.needsPreparation(call) && owners.present().contains(Owner.CONTROLPLANE)
             ? forwarding.waits().await(Owner.CONTROLPLANE, caller).otherwiseEmpty()
             : Future.succeededFuture();
-    Future<Void> there = secrets.compose(ready -> forwarding.waits().await(owner, caller));
+    Future<Void> there = secrets.compose(_ -> forwarding.waits().await(owner, caller));
     context.addEndHandler(
-        ended -> {
+        _ -> {
           if (!there.succeeded() && !context.response().headWritten()) {
             // The client has left, and nothing was sent. The audit must not record a success.
             context.response().setStatusCode(503);
@@ -98,7 +98,7 @@ record Restarts(Owners owners, Forwarding forwarding, Host host) {
                   ? forwarding
                       .waits()
                       .await(missed.get(), caller)
-                      .compose(back -> repeat(caller, run, awaited))
+                      .compose(_ -> repeat(caller, run, awaited))
                   : Future.failedFuture(failure);
             });
   }

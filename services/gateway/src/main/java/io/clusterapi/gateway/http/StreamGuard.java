@@ -48,14 +48,14 @@ final class StreamGuard {
     guard.schedule();
     // The upgrade to a WebSocket completes the response, but the watch continues.
     if (!context.request().headers().contains("Upgrade")) {
-      context.addBodyEndHandler(sent -> guard.vertx.cancelTimer(guard.timer));
+      context.addBodyEndHandler(_ -> guard.vertx.cancelTimer(guard.timer));
     }
   }
 
   /** All streams are checked at the same moments, so that they share the calls for it. */
   private void schedule() {
     long delay = PERIOD_MILLIS - Math.floorMod(System.nanoTime() / 1_000_000, PERIOD_MILLIS);
-    timer = vertx.setTimer(delay, due -> check());
+    timer = vertx.setTimer(delay, _ -> check());
   }
 
   private void check() {
@@ -69,7 +69,7 @@ final class StreamGuard {
     schedule();
     // A request that still waits for its service gets that service's answer first.
     if (response.headWritten() || watches.contains(response)) {
-      lastCheck = Future.succeededFuture().compose(now -> access.get());
+      lastCheck = Future.succeededFuture().compose(_ -> access.get());
       lastCheck.onFailure(failure -> end(failure.getMessage()));
     }
   }
@@ -84,7 +84,7 @@ final class StreamGuard {
     vertx.cancelTimer(timer);
     if (watches.contains(response)) {
       watches.end(response);
-      vertx.setTimer(CLEAN_END_MILLIS, over -> cut());
+      vertx.setTimer(CLEAN_END_MILLIS, _ -> cut());
     } else {
       cut();
     }

@@ -56,7 +56,7 @@ public final class InstallationKinds {
         shortNames,
         List.of(),
         namespaced,
-        versions.get(0),
+        versions.getFirst(),
         versions,
         Owner.GATEWAY,
         GenericKubernetesResource.class,

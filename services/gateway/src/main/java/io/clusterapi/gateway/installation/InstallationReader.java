@@ -104,7 +104,7 @@ public final class InstallationReader {
               }
               Shaping shaping = new Shaping(kind, path, query, representation);
               ObjectNode body =
-                  path.collection() ? shaping.list(found) : shaping.single(found.get(0));
+                  path.collection() ? shaping.list(found) : shaping.single(found.getFirst());
               ResponseWriter.write(vertx, request.response(), representation, 200, body, List.of());
               return null;
             });
@@ -166,9 +166,9 @@ public final class InstallationReader {
     Supplier<Future<?>> end = () -> response.ended() ? Future.succeededFuture() : response.end();
     Runnable forget = openWatches.register(response, end);
     long timer =
-        vertx.setTimer(seconds * 1_000, over -> end.get().onComplete(sent -> forget.run()));
+        vertx.setTimer(seconds * 1_000, _ -> end.get().onComplete(_ -> forget.run()));
     response.closeHandler(
-        gone -> {
+        _ -> {
           vertx.cancelTimer(timer);
           forget.run();
         });
@@ -178,7 +178,7 @@ public final class InstallationReader {
     try {
       long seconds = timeout == null ? 0 : Long.parseLong(timeout);
       return seconds > 0 ? Math.min(seconds, WATCH_SECONDS) : WATCH_SECONDS;
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw ApiFailure.badRequest("timeoutSeconds: expected a number, found " + timeout);
     }
   }

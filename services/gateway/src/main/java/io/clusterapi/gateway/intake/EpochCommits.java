@@ -52,7 +52,7 @@ class EpochCommits implements KafkaCommitHandler.Factory {
                 new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), "")))
         .subscribe()
         .with(
-            done -> {},
+            _ -> {},
             failure -> LOG.debugf("an offset was not committed: %s", failure.getMessage()));
   }
 }

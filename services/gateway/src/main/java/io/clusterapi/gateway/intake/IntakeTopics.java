@@ -58,11 +58,11 @@ class IntakeTopics {
     } catch (WrongSetting e) {
       // Quarkus prints only the message of this exception.
       throw new ConfigurationException(e.getMessage());
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       LOG.warnf(
           "Kafka does not answer; until it does, manifests are accepted only through the HTTP API");
       tryAgain();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -77,9 +77,9 @@ class IntakeTopics {
             prepareForClients(false);
           } catch (WrongSetting e) {
             LOG.error(e.getMessage());
-          } catch (TimeoutException e) {
+          } catch (TimeoutException _) {
             tryAgain();
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           }
         });
@@ -94,9 +94,9 @@ class IntakeTopics {
         LOG.warn(e.getMessage());
       }
       later(LONG_WAIT, () -> prepareForClients(true));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       later(TIMEOUT, () -> prepareForClients(warned));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -124,7 +124,7 @@ final class ManifestApplier {
     Future.succeededFuture(indexes.next())
         .compose(step)
         .onFailure(done::fail)
-        .onSuccess(ended -> vertx.runOnContext(next -> runInTurn(indexes, step, done)));
+        .onSuccess(_ -> vertx.runOnContext(_ -> runInTurn(indexes, step, done)));
   }
 
   private static ApiFailure explain(Submission submission, Throwable failure) {
@@ -158,7 +158,7 @@ final class ManifestApplier {
             .setKind(object.kind())
             .setName(object.name());
     return Future.succeededFuture()
-        .compose(now -> submit(registered, newCall(submission, object), result, retries))
+        .compose(_ -> submit(registered, newCall(submission, object), result, retries))
         .otherwise(failure -> Results.refuse(result, Answer.of(explain(submission, failure))))
         .map(filled -> Results.redact(filled, object));
   }
@@ -240,7 +240,7 @@ final class ManifestApplier {
                     checkNamespaceAndSend(write)
                         .otherwise(failure -> Answer.of(explain(submission, failure))));
     return before
-        .compose(read -> once.run(call, registered, result.getIndex(), retries, send))
+        .compose(_ -> once.run(call, registered, result.getIndex(), retries, send))
         .map(
             reply -> {
               // A repeat is recorded too: the gateway that wrote may have died before its record.

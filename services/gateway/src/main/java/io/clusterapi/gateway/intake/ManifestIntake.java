@@ -98,9 +98,9 @@ public class ManifestIntake {
     } catch (CrashGuard.FatalRecord e) {
       ApiFailure failure = ApiFailure.of(413, "RequestEntityTooLarge", e.getMessage());
       return publish(record, Submission.refuseUnread(record, failure))
-          .compose(published -> Future.failedFuture(e));
+          .compose(_ -> Future.failedFuture(e));
     }
-    return Future.succeededFuture(record).compose(this::answer).andThen(ended -> reading.close());
+    return Future.succeededFuture(record).compose(this::answer).andThen(_ -> reading.close());
   }
 
   private Future<Void> answer(ConsumerRecord<byte[], byte[]> record) {

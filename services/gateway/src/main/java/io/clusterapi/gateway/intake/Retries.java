@@ -32,7 +32,7 @@ record Retries(Vertx vertx, long deadline) {
               }
               return vertx
                   .timer(pause)
-                  .compose(later -> send(request, Math.min(pause * 2, LONGEST_PAUSE_MILLIS)))
+                  .compose(_ -> send(request, Math.min(pause * 2, LONGEST_PAUSE_MILLIS)))
                   // A later 503 would say that nothing was stored.
                   .map(
                       last ->

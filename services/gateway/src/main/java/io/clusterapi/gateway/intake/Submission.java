@@ -122,7 +122,7 @@ record Submission(
       ManifestSubmitted fields = decode(record.value(), codec);
       return Results.refuseWhole(
           id(record, fields.getId().isEmpty() ? id : fields.getId()), fields.getAction(), failure);
-    } catch (Unreadable notAvro) {
+    } catch (Unreadable _) {
       return refuseUnread(record, failure);
     }
   }

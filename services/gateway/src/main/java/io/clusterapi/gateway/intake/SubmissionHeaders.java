@@ -44,7 +44,7 @@ final class SubmissionHeaders {
       String name = header.key();
       if (KNOWN.contains(name)) {
         String value = header.value() == null ? "" : new String(header.value(), UTF_8);
-        if (!values.computeIfAbsent(name, first -> value).equals(value)) {
+        if (!values.computeIfAbsent(name, _ -> value).equals(value)) {
           throw new Submission.Unreadable("header " + name + ": found two values; send one");
         }
       } else if (isNearMiss(name)) {

@@ -169,7 +169,7 @@ final class WriteOnce {
   }
 
   private void remember(Owner owner, String id) {
-    Deque<String> ids = unsent.computeIfAbsent(owner, first -> new ArrayDeque<>());
+    Deque<String> ids = unsent.computeIfAbsent(owner, _ -> new ArrayDeque<>());
     ids.addLast(id);
     if (ids.size() > MOST_UNSENT) {
       ids.removeFirst();

@@ -83,7 +83,7 @@ public class AuditTrail implements AccessLog {
                           .withHeaders(headers)
                           .build()))
           .subscribe()
-          .with(done -> {}, failure -> reportLoss(event, failure));
+          .with(_ -> {}, failure -> reportLoss(event, failure));
     } catch (RuntimeException e) {
       reportLoss(event, e);
     }

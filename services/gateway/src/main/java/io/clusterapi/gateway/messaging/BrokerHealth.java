@@ -35,7 +35,7 @@ class BrokerHealth implements HealthIndicator {
     if (started.compareAndSet(false, true)) {
       vertx.setPeriodic(
           ROUND.toMillis(),
-          timer -> silentRounds.set(answers.haveGrown() ? 0 : silentRounds.get() + 1));
+          _ -> silentRounds.set(answers.haveGrown() ? 0 : silentRounds.get() + 1));
     }
   }
 

@@ -194,12 +194,12 @@ public class KnownNamespaces implements Namespaces {
     client
         .namespacesInUse(owner)
         .onSuccess(names -> names.forEach(name -> recordUse(name, owner)))
-        .onFailure(unreachable -> retry(() -> recordUsesOf(owner)));
+        .onFailure(_ -> retry(() -> recordUsesOf(owner)));
   }
 
   private void retry(Runnable work) {
     if (!stopped) {
-      vertx.setTimer(RETRY_MILLIS, id -> work.run());
+      vertx.setTimer(RETRY_MILLIS, _ -> work.run());
     }
   }
 

@@ -92,7 +92,7 @@ final class NamespaceDeletion {
   /** Begins to empty a namespace, unless that is under way. */
   void begin(String namespace, String uid) {
     if (running.add(uid)) {
-      pause(grace.toMillis()).onComplete(waited -> empty(namespace, uid));
+      pause(grace.toMillis()).onComplete(_ -> empty(namespace, uid));
     }
   }
 
@@ -162,7 +162,7 @@ final class NamespaceDeletion {
         .compose(
             answer -> {
               if (!answer.ok() && answer.code() != 404) {
-                return pause(RETRY_MILLIS).compose(later -> isTerminating(namespace, uid));
+                return pause(RETRY_MILLIS).compose(_ -> isTerminating(namespace, uid));
               }
               JsonNode metadata = answer.body().path("metadata");
               return Future.succeededFuture(
@@ -185,7 +185,7 @@ final class NamespaceDeletion {
               Future.join(kinds)
                   .onFailure(done::fail)
                   .onSuccess(
-                      all -> {
+                      _ -> {
                         Pass pass =
                             kinds.stream().map(Future::result).reduce(Pass.EMPTY, Pass::and);
                         if (pass == Pass.NOT_EMPTY) {
@@ -232,7 +232,7 @@ final class NamespaceDeletion {
   private Future<Void> awaitRemoval(
       Kind kind, ApiPath collection, String revision, Set<String> held) {
     Promise<Void> gone = Promise.promise();
-    Runnable giveUp = () -> pause(RETRY_MILLIS).onComplete(later -> gone.tryComplete());
+    Runnable giveUp = () -> pause(RETRY_MILLIS).onComplete(_ -> gone.tryComplete());
     forwarding
         .openWatch(
             kind.owner(),
@@ -249,11 +249,11 @@ final class NamespaceDeletion {
                           response.request().reset();
                         }
                       }));
-              response.exceptionHandler(cut -> giveUp.run());
-              response.endHandler(over -> giveUp.run());
+              response.exceptionHandler(_ -> giveUp.run());
+              response.endHandler(_ -> giveUp.run());
               response.resume();
             })
-        .onFailure(unreachable -> giveUp.run());
+        .onFailure(_ -> giveUp.run());
     return gone.future();
   }
 
@@ -296,7 +296,7 @@ final class NamespaceDeletion {
             answer ->
                 answer.ok() || answer.code() == 404 || answer.code() == 409
                     ? Future.succeededFuture()
-                    : pause(RETRY_MILLIS).compose(later -> release(namespace, uid)));
+                    : pause(RETRY_MILLIS).compose(_ -> release(namespace, uid)));
   }
 
   private Future<Void> pause(long millis) {

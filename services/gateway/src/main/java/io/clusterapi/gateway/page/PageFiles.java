@@ -137,15 +137,15 @@ public final class PageFiles {
   private Optional<PageFile> load(String name, String type) throws IOException {
     if (name.equals(ReasonsModule.NAME)) {
       return Optional.of(
-          cached.computeIfAbsent(name, any -> PageFile.of(type, ReasonsModule.render())));
+          cached.computeIfAbsent(name, _ -> PageFile.of(type, ReasonsModule.render())));
     }
     if (name.equals(ProvidersModule.NAME)) {
       return Optional.of(
-          cached.computeIfAbsent(name, any -> PageFile.of(type, ProvidersModule.render())));
+          cached.computeIfAbsent(name, _ -> PageFile.of(type, ProvidersModule.render())));
     }
     if (name.equals(BUILD_MODULE) && hasManual) {
       byte[] module = "export const HAS_MANUAL = true;\n".getBytes(StandardCharsets.UTF_8);
-      return Optional.of(cached.computeIfAbsent(name, any -> PageFile.of(type, module)));
+      return Optional.of(cached.computeIfAbsent(name, _ -> PageFile.of(type, module)));
     }
     Optional<Path> override = findOverride(name);
     if (override.isPresent()) {

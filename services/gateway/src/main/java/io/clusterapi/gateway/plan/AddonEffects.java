@@ -79,7 +79,7 @@ final class AddonEffects {
           Kinds.of(HelmReleaseProxy.class),
           namespace,
           Groups.CLUSTER_NAME_LABEL + "=" + clusterName);
-    } catch (UserView.Hidden forbidden) {
+    } catch (UserView.Hidden _) {
       return List.of();
     }
   }

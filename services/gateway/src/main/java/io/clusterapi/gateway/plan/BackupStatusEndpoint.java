@@ -51,7 +51,7 @@ public final class BackupStatusEndpoint implements Endpoint {
     return authorization
         .check(user, PERMISSION)
         .compose(
-            allowed ->
+            _ ->
                 services
                     .calls()
                     .call(

@@ -95,7 +95,7 @@ public final class ClusterWaits implements Endpoint {
               .find(Groups.OPERATIONS, "RolloutPolicy", parts[0], parts[1])
               .filter(found -> found.at("/metadata/namespace").asText().equals(parts[0]))
           : Optional.empty();
-    } catch (WaitSource.Unreadable hidden) {
+    } catch (WaitSource.Unreadable _) {
       return Optional.empty();
     }
   }
@@ -119,7 +119,7 @@ public final class ClusterWaits implements Endpoint {
           source,
           Instant.parse(request.path("at").asText()),
           rollout);
-    } catch (RuntimeException unadmitted) {
+    } catch (RuntimeException _) {
       // No admission has seen these objects, so any field may be missing or of another type.
       throw refusal;
     }

@@ -95,7 +95,7 @@ final class MachineEffects {
     Map<Owner, List<ObjectNode>> byOwner = new TreeMap<>();
     for (ObjectNode object : changed.values()) {
       Owner owner = CurrentTopology.kind(kindOf(object)).owner();
-      byOwner.computeIfAbsent(owner, any -> new ArrayList<>()).add(object);
+      byOwner.computeIfAbsent(owner, _ -> new ArrayList<>()).add(object);
     }
     byOwner.forEach(this::addForecasts);
   }

@@ -269,7 +269,7 @@ final class Planning {
           public Optional<ObjectNode> find(Kind kind, String inNamespace, String name) {
             boolean mayBeWritten = inNamespace.equals(namespace) && !kind.equals(CLUSTER);
             return findWritten(kind, name)
-                .filter(found -> mayBeWritten)
+                .filter(_ -> mayBeWritten)
                 .or(() -> view.find(kind, inNamespace, name));
           }
 

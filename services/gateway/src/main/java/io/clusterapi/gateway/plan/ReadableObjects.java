@@ -47,7 +47,7 @@ record ReadableObjects(UserView view) implements WaitSource {
   private static <T> T read(Supplier<T> reading) {
     try {
       return reading.get();
-    } catch (UserView.Hidden | ApiFailure e) {
+    } catch (UserView.Hidden | ApiFailure _) {
       throw new Unreadable();
     }
   }

@@ -13,7 +13,7 @@ final class RequestFields {
     String known = String.join(", ", new TreeSet<>(fields));
     require(body.isObject(), "the body", "an object with the fields " + known);
     body.forEachEntry(
-        (name, value) ->
+        (name, _) ->
             require(
                 fields.contains(name),
                 name.substring(0, Math.min(name.length(), 100)),

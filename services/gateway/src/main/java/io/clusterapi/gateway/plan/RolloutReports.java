@@ -103,13 +103,13 @@ public final class RolloutReports implements Endpoint {
   private static void takeFromList(
       UserView view, Set<String> keys, RolloutStates.Collector states) {
     List<String> namespaces = keys.stream().map(key -> key.split("/", 2)[0]).distinct().toList();
-    String scope = namespaces.size() == 1 ? namespaces.get(0) : "";
+    String scope = namespaces.size() == 1 ? namespaces.getFirst() : "";
     String next = "";
     for (int pages = keys.size() / READS_PER_PAGE; pages > 0 && !keys.isEmpty(); pages--) {
       UserView.Page page;
       try {
         page = view.listPage(CLUSTER, scope, "", PAGE, next);
-      } catch (UserView.Hidden refusal) {
+      } catch (UserView.Hidden _) {
         return;
       }
       for (ObjectNode cluster : page.items()) {

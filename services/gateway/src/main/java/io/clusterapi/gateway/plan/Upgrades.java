@@ -191,7 +191,7 @@ public final class Upgrades implements Endpoint {
   private static List<ObjectNode> listReadableGroups(UserView view, Kind kind, ObjectNode cluster) {
     try {
       return listGroups(view, kind, cluster);
-    } catch (UserView.Hidden unreadable) {
+    } catch (UserView.Hidden _) {
       return List.of();
     }
   }

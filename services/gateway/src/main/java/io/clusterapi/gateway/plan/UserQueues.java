@@ -33,10 +33,10 @@ final class UserQueues {
       throw ApiFailure.tooManyRequests("too many " + requests + " are waiting");
     }
     Future<?> earlier = queue.isEmpty() ? Future.succeededFuture() : queue.getLast();
-    Future<Answer> result = earlier.transform(done -> threads.executeBlocking(work, false));
+    Future<Answer> result = earlier.transform(_ -> threads.executeBlocking(work, false));
     queue.add(result);
     queues.put(user, queue);
-    return result.andThen(done -> dequeue(user, result));
+    return result.andThen(_ -> dequeue(user, result));
   }
 
   private synchronized void dequeue(String user, Future<?> finished) {

@@ -76,7 +76,7 @@ final class UserView implements StoredObjects {
   public Optional<ObjectNode> find(Kind kind, String namespace, String name) {
     return read.computeIfAbsent(
         kind + "/" + namespace + "/" + name,
-        key ->
+        _ ->
             ProposedWrite.isName(name)
                 ? get(ApiCall.of("GET", kind, ApiPaths.of(kind, namespace, name), user))
                 : Optional.empty());
@@ -208,10 +208,10 @@ final class UserView implements StoredObjects {
           .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof ApiFailure known ? known : new IllegalStateException(e);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw ApiFailure.unavailable(
           1, "the plan took more than %d s; try again".formatted(TIME_LIMIT.toSeconds()));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw ApiFailure.unavailable(1, "the gateway is stopping; try again");
     }

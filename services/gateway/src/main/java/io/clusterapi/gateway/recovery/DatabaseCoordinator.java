@@ -67,11 +67,11 @@ public class DatabaseCoordinator {
     services.forEach(
         one -> asked.put(one.service(), call(client, one, orders.apply(one.service()))));
     return Future.join(List.copyOf(asked.values()))
-        .transform(all -> Future.succeededFuture(collect(asked)));
+        .transform(_ -> Future.succeededFuture(collect(asked)));
   }
 
   Future<Answers> readAll() {
-    return askAll(service -> DatabaseOrder.of(Step.Read));
+    return askAll(_ -> DatabaseOrder.of(Step.Read));
   }
 
   private static Answers collect(Map<String, Future<DatabaseState>> asked) {
@@ -97,7 +97,7 @@ public class DatabaseCoordinator {
               coordinate();
               later(BETWEEN_WATCHES, () -> watch(service, state));
             })
-        .onFailure(failure -> later(RETRY, () -> watch(service, null)));
+        .onFailure(_ -> later(RETRY, () -> watch(service, null)));
   }
 
   private synchronized void coordinate() {
@@ -135,7 +135,7 @@ public class DatabaseCoordinator {
                 .map(one -> call(client, one, orders.get(one.service())))
                 .toList())
         .compose(
-            taken ->
+            _ ->
                 silent.isEmpty()
                     ? Future.succeededFuture()
                     : Future.failedFuture("no answer from " + silent.keySet()));
@@ -143,7 +143,7 @@ public class DatabaseCoordinator {
 
   private void later(Duration pause, Runnable work) {
     if (!stopped) {
-      vertx.setTimer(pause.toMillis(), timer -> work.run());
+      vertx.setTimer(pause.toMillis(), _ -> work.run());
     }
   }
 

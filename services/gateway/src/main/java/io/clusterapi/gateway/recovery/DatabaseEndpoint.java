@@ -52,12 +52,12 @@ public final class DatabaseEndpoint implements Endpoint {
         new Right(
             step == Step.Read ? "create" : "start", path.group(), path.resource(), "", "", "");
     Future<Answers> answers =
-        authorization.check(user, right).compose(allowed -> coordinator.readAll());
+        authorization.check(user, right).compose(_ -> coordinator.readAll());
     if (step != Step.Read) {
       answers =
           answers
               .map(before -> plan(step, before))
-              .compose(order -> coordinator.askAll(service -> order))
+              .compose(order -> coordinator.askAll(_ -> order))
               .andThen(
                   done ->
                       accessLog.record(

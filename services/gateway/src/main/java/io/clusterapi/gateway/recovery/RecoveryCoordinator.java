@@ -86,7 +86,7 @@ public class RecoveryCoordinator {
     Map<String, Future<RecoveryState>> asked = new TreeMap<>();
     services.forEach(service -> asked.put(service.service(), call(client, service, request)));
     return Future.join(List.copyOf(asked.values()))
-        .transform(all -> Future.succeededFuture(collect(asked)));
+        .transform(_ -> Future.succeededFuture(collect(asked)));
   }
 
   private static Answers collect(Map<String, Future<RecoveryState>> asked) {
@@ -140,7 +140,7 @@ public class RecoveryCoordinator {
 
   private void later(Duration pause, Runnable work) {
     if (!stopped) {
-      vertx.setTimer(pause.toMillis(), timer -> work.run());
+      vertx.setTimer(pause.toMillis(), _ -> work.run());
     }
   }
 

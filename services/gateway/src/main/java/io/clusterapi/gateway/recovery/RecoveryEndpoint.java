@@ -45,7 +45,7 @@ public final class RecoveryEndpoint implements Endpoint {
     // The roles for editors do not have the verb "start".
     Right right = new Right(start ? "start" : "create", path.group(), path.resource(), "", "", "");
     Future<Answers> answers =
-        authorization.check(user, right).compose(allowed -> coordinator.askAll(Optional.empty()));
+        authorization.check(user, right).compose(_ -> coordinator.askAll(Optional.empty()));
     if (start) {
       answers =
           answers

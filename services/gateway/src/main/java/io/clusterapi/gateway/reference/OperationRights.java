@@ -133,7 +133,7 @@ public final class OperationRights implements UserReview {
     if (!write.storesWholeObject() || !POWERS.containsKey(write.kind().kind())) {
       return Future.succeededFuture(Optional.empty());
     }
-    return findRefusal(write, "").map(refusal -> refusal.map(any -> new Review()));
+    return findRefusal(write, "").map(refusal -> refusal.map(_ -> new Review()));
   }
 
   /** Names the first right that the writer lacks. */
@@ -152,7 +152,7 @@ public final class OperationRights implements UserReview {
       }
     }
     return Future.all(answers)
-        .map(all -> answers.stream().flatMap(answer -> answer.result().stream()).findFirst());
+        .map(_ -> answers.stream().flatMap(answer -> answer.result().stream()).findFirst());
   }
 
   private static String explain(Power power, Right right, User user) {

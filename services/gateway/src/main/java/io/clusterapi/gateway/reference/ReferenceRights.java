@@ -71,7 +71,7 @@ public final class ReferenceRights implements UserReview {
       return Optional.of("/status/dataSecretName");
     }
     return Optional.of("/spec/bootstrap/dataSecretName")
-        .filter(any -> kind.kind().equals("Machine"));
+        .filter(_ -> kind.kind().equals("Machine"));
   }
 
   private final class Review implements WriteReview {

@@ -66,14 +66,14 @@ public final class FeatureLevels implements Endpoint {
     if (!request.has("level")) {
       return authorization
           .check(user, new Right("create", path.group(), path.resource(), "", "", ""))
-          .compose(allowed -> askAll(Mapper.json().createObjectNode()))
+          .compose(_ -> askAll(Mapper.json().createObjectNode()))
           .map(this::summarize);
     }
     // The roles for editors do not have this verb.
     Right right = new Right("set", path.group(), path.resource(), "", "", "");
     return authorization
         .check(user, right)
-        .compose(allowed -> set(request.get("level"), request.path("force").asBoolean()))
+        .compose(_ -> set(request.get("level"), request.path("force").asBoolean()))
         .andThen(
             done ->
                 accessLog.record(
@@ -148,7 +148,7 @@ public final class FeatureLevels implements Endpoint {
         owner -> asked.put(owner.name().toLowerCase(Locale.ROOT), call.apply(owner, request)));
     return Future.all(List.copyOf(asked.values()))
         .map(
-            all -> {
+            _ -> {
               Map<String, ObjectNode> answers = new LinkedHashMap<>();
               asked.forEach((name, answer) -> answers.put(name, answer.result()));
               return answers;

@@ -164,9 +164,9 @@ public final class Forwarding {
     Future<Void> found = Future.failedFuture("no address was tried");
     for (URI url : owners.replicas(owner)) {
       found =
-          found.recover(earlier -> probe(url, limit).onSuccess(it -> owners.choose(owner, url)));
+          found.recover(_ -> probe(url, limit).onSuccess(_ -> owners.choose(owner, url)));
     }
-    return found.onFailure(absent -> outages.recordFailure(owner));
+    return found.onFailure(_ -> outages.recordFailure(owner));
   }
 
   /** A 503 without {@code Retry-After} tells of a long outage of the database, not of a restart. */
@@ -259,7 +259,7 @@ public final class Forwarding {
               return answer;
             })
         .otherwise(
-            failure ->
+            _ ->
                 Answer.of(
                     recordUnanswered(owner, url, call.user(), write && connected.succeeded())));
   }
@@ -301,8 +301,8 @@ public final class Forwarding {
         .request(options)
         .compose(
             upstream -> {
-              response.closeHandler(gone -> upstream.reset());
-              response.exceptionHandler(gone -> upstream.reset());
+              response.closeHandler(_ -> upstream.reset());
+              response.exceptionHandler(_ -> upstream.reset());
               return upstream.send();
             })
         .onSuccess(
@@ -313,7 +313,7 @@ public final class Forwarding {
               new RelayedWatch(answer, response, newPace(request)).start(openWatches);
             })
         .onFailure(
-            failure -> {
+            _ -> {
               if (!response.closed()) {
                 ResponseWriter.failure(
                     response, Representation.JSON, recordUnreachable(kind.owner(), url, user));
@@ -336,7 +336,7 @@ public final class Forwarding {
               }
             })
         .onFailure(
-            failure -> Failures.answer(request, outages.recordUnreachable(kind.owner(), user)));
+            _ -> Failures.answer(request, outages.recordUnreachable(kind.owner(), user)));
   }
 
   /**
@@ -369,7 +369,7 @@ public final class Forwarding {
         .request(options)
         .compose(request -> request.send().onSuccess(HttpClientResponse::pause))
         .onSuccess(answer -> recordAnswer(owner, answer.statusCode(), user))
-        .onFailure(unreachable -> recordUnreachable(owner, url, user));
+        .onFailure(_ -> recordUnreachable(owner, url, user));
   }
 
   private static RequestOptions newRequest(URI owner, String method, String address) {

@@ -44,7 +44,7 @@ final class GzipStream implements ReadStream<Buffer> {
     source.endHandler(
         handler == null
             ? null
-            : end -> {
+            : _ -> {
               compress(new byte[0], true);
               handler.handle(null);
             });

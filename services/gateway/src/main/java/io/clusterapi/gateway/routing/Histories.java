@@ -52,11 +52,11 @@ public final class Histories {
     return authorization
         .check(user, right)
         .compose(
-            allowed ->
+            _ ->
                 authorization.check(
                     user, rightOn(CLUSTER, right.verb(), right.namespace(), right.name())))
         .compose(
-            allowed ->
+            _ ->
                 right.verb().equals("list")
                     ? Future.succeededFuture(List.of(CLUSTER))
                     : findReadableKinds(user, right.namespace()));
@@ -96,7 +96,7 @@ public final class Histories {
             .toList();
     return Future.all(answers)
         .map(
-            all -> {
+            _ -> {
               List<Kind> readable = new ArrayList<>(List.of(CLUSTER));
               for (int i = 0; i < parts.size(); i++) {
                 if (answers.get(i).result()) {

@@ -47,7 +47,7 @@ public final class Outages {
     Outage outage =
         outages.compute(
             owner,
-            (key, known) ->
+            (_, known) ->
                 new Outage(
                     known == null || now - known.lastFailure() > MEMORY.toNanos()
                         ? now
@@ -84,7 +84,7 @@ public final class Outages {
     }
     JsonNode details = known.status().path("details");
     return owners.stream()
-        .filter(owner -> details.path("kind").asText().equals(SERVICES))
+        .filter(_ -> details.path("kind").asText().equals(SERVICES))
         .filter(owner -> details.path("name").asText().equals(name(owner)))
         .findFirst();
   }

@@ -88,7 +88,7 @@ public final class OwnerClient {
         .as(user)
         .send(owner, method, path, headers, body)
         .map(reply -> new Answer(reply.code(), reply.body()))
-        .otherwise(failure -> Answer.of(Outages.unreachable(owner)));
+        .otherwise(_ -> Answer.of(Outages.unreachable(owner)));
   }
 
   /** Has a provider check a cluster, which takes longer than other calls. */
@@ -102,6 +102,6 @@ public final class OwnerClient {
             Map.of("Content-Type", ApiCall.JSON),
             Mapper.toBytes(Mapper.valueToTree(request)))
         .map(reply -> new Answer(reply.code(), reply.body()))
-        .otherwise(failure -> Answer.of(Outages.unreachable(provider)));
+        .otherwise(_ -> Answer.of(Outages.unreachable(provider)));
   }
 }

@@ -81,11 +81,11 @@ public final class OwnerWaits {
     }
 
     void release() {
-      context.runOnContext(now -> outcome.tryComplete());
+      context.runOnContext(_ -> outcome.tryComplete());
     }
 
     void refuse() {
-      context.runOnContext(now -> outcome.tryFail(Outages.unreachable(owner)));
+      context.runOnContext(_ -> outcome.tryFail(Outages.unreachable(owner)));
     }
   }
 
@@ -111,10 +111,10 @@ public final class OwnerWaits {
     if (!enterIfAbsent(waiter, caller)) {
       probe
           .ask(owner, FIRST_PROBE_LIMIT)
-          .onSuccess(serves -> waiter.outcome.tryComplete())
-          .onFailure(absent -> noteAbsenceAndEnter(waiter, caller));
+          .onSuccess(_ -> waiter.outcome.tryComplete())
+          .onFailure(_ -> noteAbsenceAndEnter(waiter, caller));
     }
-    caller.gone().onComplete(left -> giveUp(waiter));
+    caller.gone().onComplete(_ -> giveUp(waiter));
     return waiter.outcome.future();
   }
 
@@ -129,7 +129,7 @@ public final class OwnerWaits {
       LOG.infof(
           "%s does not answer; requests for this service wait until it answers again",
           owner.service());
-      vertx.setTimer(PAUSE_MILLIS, timer -> probeAgain(owner));
+      vertx.setTimer(PAUSE_MILLIS, _ -> probeAgain(owner));
     }
     enterIfAbsent(waiter, caller);
   }
@@ -146,8 +146,8 @@ public final class OwnerWaits {
       waiter.release();
     } else if (!caller.gone().isComplete()) {
       long millis = Math.min(left.toMillis(), caller.limit().toMillis());
-      long timer = vertx.setTimer(Math.max(1, millis), id -> giveUp(waiter));
-      waiter.outcome.future().onComplete(done -> vertx.cancelTimer(timer));
+      long timer = vertx.setTimer(Math.max(1, millis), _ -> giveUp(waiter));
+      waiter.outcome.future().onComplete(_ -> vertx.cancelTimer(timer));
       room.enter(waiter, caller.user(), REQUEST_BYTES + caller.bytes()).forEach(Waiter::refuse);
     }
     return true;
@@ -165,8 +165,8 @@ public final class OwnerWaits {
   private void probeAgain(Owner owner) {
     probe
         .ask(owner, PROBE_LIMIT)
-        .onSuccess(serves -> endAbsence(owner))
-        .onFailure(absent -> probeLater(owner));
+        .onSuccess(_ -> endAbsence(owner))
+        .onFailure(_ -> probeLater(owner));
   }
 
   private synchronized void endAbsence(Owner owner) {
@@ -183,7 +183,7 @@ public final class OwnerWaits {
     } else {
       vertx.setTimer(
           timeLeft(absence).isNegative() ? LATER_PAUSE_MILLIS : PAUSE_MILLIS,
-          timer -> probeAgain(owner));
+          _ -> probeAgain(owner));
     }
   }
 

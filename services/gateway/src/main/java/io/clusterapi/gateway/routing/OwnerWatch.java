@@ -90,7 +90,7 @@ public final class OwnerWatch {
 
   /** Starts to watch. The listener runs on the given context. */
   public void start(Context context) {
-    context.runOnContext(now -> connect());
+    context.runOnContext(_ -> connect());
   }
 
   public void stop() {
@@ -108,7 +108,7 @@ public final class OwnerWatch {
         ApiPaths.format(ApiPaths.of(kind, "", ""))
             + "?watch=true&allowWatchBookmarks=true&"
             + start;
-    opener.apply(address).onSuccess(this::read).onFailure(unreachable -> reconnect());
+    opener.apply(address).onSuccess(this::read).onFailure(_ -> reconnect());
   }
 
   private void read(HttpClientResponse response) {
@@ -117,21 +117,21 @@ public final class OwnerWatch {
     long timer =
         vertx.setPeriodic(
             silence.toMillis(),
-            id -> {
+            _ -> {
               if (!heard.getAndSet(false)) {
                 ended.tryFail("silence");
               }
             });
     ended
         .future()
-        .onFailure(broken -> response.request().reset())
+        .onFailure(_ -> response.request().reset())
         .onComplete(
-            done -> {
+            _ -> {
               vertx.cancelTimer(timer);
               reconnect();
             });
-    response.exceptionHandler(cut -> ended.tryComplete());
-    response.endHandler(end -> ended.tryComplete());
+    response.exceptionHandler(_ -> ended.tryComplete());
+    response.endHandler(_ -> ended.tryComplete());
     if (response.statusCode() == 200) {
       response.handler(
           RecordParser.newDelimited(
@@ -208,7 +208,7 @@ public final class OwnerWatch {
 
   private void reconnect() {
     if (!stopped) {
-      vertx.setTimer(RECONNECT_MILLIS, id -> connect());
+      vertx.setTimer(RECONNECT_MILLIS, _ -> connect());
     }
   }
 }

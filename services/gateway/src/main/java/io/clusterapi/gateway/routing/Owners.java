@@ -39,7 +39,7 @@ public final class Owners {
                   .distinct()
                   .toList();
           urls.put(owner, all);
-          chosen.put(owner, all.get(0));
+          chosen.put(owner, all.getFirst());
         });
   }
 
@@ -47,7 +47,7 @@ public final class Owners {
     URI url;
     try {
       url = URI.create(text);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw invalidUrl(owner, text);
     }
     if (!SCHEMES.contains(String.valueOf(url.getScheme()))

@@ -43,12 +43,12 @@ final class RelayedWatch {
       betweenEvents = false;
     }
     response.writeHead();
-    response.closeHandler(gone -> abandon());
-    response.exceptionHandler(gone -> abandon());
+    response.closeHandler(_ -> abandon());
+    response.exceptionHandler(_ -> abandon());
     Runnable forget = open.register(response, this::stop);
-    ended.future().onComplete(done -> forget.run());
-    source.exceptionHandler(cut -> end(betweenEvents));
-    source.endHandler(over -> end(true));
+    ended.future().onComplete(_ -> forget.run());
+    source.exceptionHandler(_ -> end(betweenEvents));
+    source.endHandler(_ -> end(true));
     source.handler(this::relay);
   }
 
@@ -85,7 +85,7 @@ final class RelayedWatch {
     if (response.ended() || response.closed()) {
       ended.tryComplete();
     } else if (cleanly) {
-      response.end().onComplete(sent -> ended.tryComplete());
+      response.end().onComplete(_ -> ended.tryComplete());
     } else {
       response.reset();
       ended.tryComplete();

@@ -65,7 +65,7 @@ class ServiceReadiness implements HealthCheck {
               } else {
                 unready.add(owner);
               }
-              vertx.setTimer(PROBE_EVERY_MILLIS, timer -> probe(client, owner));
+              vertx.setTimer(PROBE_EVERY_MILLIS, _ -> probe(client, owner));
             });
   }
 

@@ -48,19 +48,19 @@ public final class SocketWatch {
   void start(OpenWatches open) {
     Future<ServerWebSocket> upgraded = request.toWebSocket();
     WatchConnection.prepare(request);
-    upgraded.onFailure(gone -> source.request().reset()).onSuccess(socket -> relay(socket, open));
+    upgraded.onFailure(_ -> source.request().reset()).onSuccess(socket -> relay(socket, open));
   }
 
   private void relay(ServerWebSocket socket, OpenWatches open) {
     Runnable forget = open.register(request.response(), socket::close);
     socket.closeHandler(
-        closed -> {
+        _ -> {
           forget.run();
           source.request().reset();
         });
     socket.setWriteQueueMaxSize(MAX_QUEUED_BYTES);
-    source.exceptionHandler(cut -> socket.close());
-    source.endHandler(over -> socket.close());
+    source.exceptionHandler(_ -> socket.close());
+    source.endHandler(_ -> socket.close());
     source.handler(RecordParser.newDelimited("\n", event -> send(event, socket))).resume();
   }
 
@@ -72,9 +72,9 @@ public final class SocketWatch {
     if (!paused && socket.writeQueueFull()) {
       paused = true;
       source.pause();
-      long timer = vertx.setTimer(timeout.toMillis(), over -> WatcherPace.cut(request));
+      long timer = vertx.setTimer(timeout.toMillis(), _ -> WatcherPace.cut(request));
       socket.drainHandler(
-          drained -> {
+          _ -> {
             vertx.cancelTimer(timer);
             paused = false;
             source.resume();

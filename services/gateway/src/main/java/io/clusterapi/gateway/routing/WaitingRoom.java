@@ -37,7 +37,7 @@ final class WaitingRoom<T> {
       T newest =
           places.entrySet().stream()
               .filter(place -> held.get(place.getValue().caller()) == most)
-              .reduce((earlier, later) -> later)
+              .reduce((_, later) -> later)
               .orElseThrow()
               .getKey();
       leave(newest);
@@ -54,7 +54,7 @@ final class WaitingRoom<T> {
     }
     used -= place.bytes();
     held.compute(
-        place.caller(), (caller, bytes) -> bytes == place.bytes() ? null : bytes - place.bytes());
+        place.caller(), (_, bytes) -> bytes == place.bytes() ? null : bytes - place.bytes());
     return true;
   }
 

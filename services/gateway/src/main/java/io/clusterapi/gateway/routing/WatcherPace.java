@@ -44,9 +44,9 @@ public final class WatcherPace {
     }
     paused = true;
     pause.run();
-    long timer = vertx.setTimer(timeout.toMillis(), over -> close());
+    long timer = vertx.setTimer(timeout.toMillis(), _ -> close());
     response.drainHandler(
-        drained -> {
+        _ -> {
           vertx.cancelTimer(timer);
           paused = false;
           resume.run();

@@ -44,7 +44,7 @@ public final class DiagnosticsEndpoint implements Endpoint {
   @Override
   public Future<Answer> answer(User user, ApiPath path, byte[] body) {
     return check(user, path, path.namespace().orElse(""))
-        .compose(allowed -> check(user, path, "").map(true).otherwise(false))
+        .compose(_ -> check(user, path, "").map(true).otherwise(false))
         .compose(plane -> gather(path, plane));
   }
 
@@ -52,7 +52,7 @@ public final class DiagnosticsEndpoint implements Endpoint {
     return authorization
         .check(user, new Right("list", path.group(), path.resource(), "", namespace, ""))
         .compose(
-            allowed ->
+            _ ->
                 authorization.check(
                     user, new Right("list", Groups.CLUSTER, "clusters", "", namespace, "")));
   }
@@ -64,7 +64,7 @@ public final class DiagnosticsEndpoint implements Endpoint {
     Future<ObjectNode> lag = plane ? probes.askBroker() : Future.succeededFuture();
     return Future.all(services, lag)
         .map(
-            all -> {
+            _ -> {
               ObjectNode answer = Mapper.json().createObjectNode().put("plane", plane);
               answer.putArray("services").addAll(services.result());
               if (plane) {

@@ -80,7 +80,7 @@ public class PlaneProbes {
     }
     reports.add(Future.succeededFuture(own));
     services.forEach(service -> reports.add(ask(service, request)));
-    return Future.all(reports).map(all -> reports.stream().map(Future::result).toList());
+    return Future.all(reports).map(_ -> reports.stream().map(Future::result).toList());
   }
 
   private Future<ObjectNode> ask(Owner service, ObjectNode request) {
@@ -96,7 +96,7 @@ public class PlaneProbes {
     boolean plane = request.path("plane").asBoolean();
     return Future.join(info, health, call)
         .transform(
-            done -> {
+            _ -> {
               ObjectNode report = newReport(service);
               if (info.succeeded()) {
                 report.put("version", info.result().body().at("/build/version").asText());

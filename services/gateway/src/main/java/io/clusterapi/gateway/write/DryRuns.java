@@ -26,7 +26,7 @@ public record DryRuns(
     return authorization
         .check(call.user(), right)
         .compose(
-            allowed -> {
+            _ -> {
               host.checkGroupVersion(call.user(), call.path());
               host.checkRequest(call);
               return right.readOnly()
@@ -43,7 +43,7 @@ public record DryRuns(
   private Future<Answer> sendWrite(ApiCall dryRun) {
     return namespaces
         .check(dryRun)
-        .compose(admitted -> userReviews.apply(dryRun))
+        .compose(_ -> userReviews.apply(dryRun))
         .compose(reviews -> writes.send(dryRun, reviews));
   }
 }

@@ -67,7 +67,7 @@ public record IdentityUsers(
     Predicate<ObjectUser> visible = user -> checks.containsKey(user) && checks.get(user).result();
     return Future.all(List.copyOf(checks.values()))
         .map(
-            all -> {
+            _ -> {
               if (users.stream().anyMatch(visible)) {
                 change
                     .warnings()

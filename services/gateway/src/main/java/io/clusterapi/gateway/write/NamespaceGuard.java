@@ -31,7 +31,7 @@ public final class NamespaceGuard {
         && !call.isDryRun()
         && !namespaces.isTerminating(namespace)) {
       context.addEndHandler(
-          done -> {
+          _ -> {
             if (context.response().getStatusCode() < 300) {
               namespaces.recordUse(namespace, call.kind().owner());
             }

@@ -58,7 +58,7 @@ public final class OwnershipGuard implements UserReview, WriteReview {
                 .collect(Collectors.toSet());
     for (JsonNode reference : change.oldObject().at(OWNERS)) {
       if (!kept.contains(readUid(reference))) {
-        result = result.compose(earlier -> checkOwner(change, reference));
+        result = result.compose(_ -> checkOwner(change, reference));
       }
     }
     return result;

@@ -159,7 +159,7 @@ final class ReviewedWrite {
       return Future.succeededFuture(dryRun);
     }
     return load.compute(() -> validate(change.withObject(dryRun.body())))
-        .compose(valid -> store.isDryRun() ? Future.succeededFuture(dryRun) : owner.send(store));
+        .compose(_ -> store.isDryRun() ? Future.succeededFuture(dryRun) : owner.send(store));
   }
 
   private ObjectNode readDeleteOptions() {
@@ -225,7 +225,7 @@ final class ReviewedWrite {
     preconditions.put("resourceVersion", version(old));
     return mutate(change)
         .compose(this::validate)
-        .compose(valid -> owner.send(deletion.withBody(ApiCall.JSON, exact)))
+        .compose(_ -> owner.send(deletion.withBody(ApiCall.JSON, exact)))
         .map(answer -> addWarnings(answer, change.warnings()));
   }
 
@@ -281,7 +281,7 @@ final class ReviewedWrite {
   private Future<Void> validate(Change change) {
     Future<Void> result = Future.succeededFuture();
     for (WriteReview review : reviews) {
-      result = result.compose(valid -> review.validate(change));
+      result = result.compose(_ -> review.validate(change));
     }
     return result;
   }

@@ -70,7 +70,7 @@ public final class Writes {
     Future<?> prepared =
         host.needsPreparation(write) ? host.prepare(write) : Future.succeededFuture();
     return prepared.compose(
-        ready ->
+        _ ->
             reviews.isEmpty()
                 ? forwarding.send(write)
                 : new ReviewedWrite(forwarding, reviews, write, retries, load).run());

@@ -92,7 +92,7 @@ class OidcTokensTest {
     Proxy proxy = new Proxy(Proxy.Type.HTTP, "127.0.0.1", port, "", "");
     IssuerClient client =
         new IssuerClient(
-            VERTX, new HttpClients(any -> Optional.of(proxy), List.of()), issuer.settings());
+            VERTX, new HttpClients(_ -> Optional.of(proxy), List.of()), issuer.settings());
 
     assertThat(client.get(issuer.url() + "/old").getBody()).isEqualTo("keys");
     assertThat(proxied).containsExactly(issuer.url() + "/old", issuer.url() + "/new");

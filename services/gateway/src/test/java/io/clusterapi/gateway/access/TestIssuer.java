@@ -56,7 +56,7 @@ public final class TestIssuer implements AutoCloseable {
     public volatile boolean givesRefreshTokens;
     public volatile boolean renewsIdTokens = true;
     public volatile boolean deviceApproved;
-    public volatile Consumer<JwtClaims> claims = any -> {};
+    public volatile Consumer<JwtClaims> claims = _ -> {};
     public volatile Runnable beforeRefresh = () -> {};
 
     /** If not 200, each refresh gets this status and {@link #refreshError}. */

@@ -66,7 +66,7 @@ class ApiMetricsTest {
     int before = metrics.getMeters().size();
     assertThat(counted()).isEmpty();
 
-    try (Socket unused = send(request, answer)) {
+    try (Socket _ = send(request, answer)) {
       await().untilAsserted(() -> assertThat(counted()).containsExactly(series + " 1.0"));
     }
 
@@ -76,7 +76,7 @@ class ApiMetricsTest {
   @ParameterizedTest
   @CsvSource({"never", "stream"})
   void aListWhoseClientGivesUpIsTimedAndNoSuccess(String answer) throws IOException {
-    try (Socket unused = send("GET " + SECRETS, answer)) {
+    try (Socket _ = send("GET " + SECRETS, answer)) {
       await().untilTrue(arrived);
     }
 
@@ -89,7 +89,7 @@ class ApiMetricsTest {
 
   private void answer(RoutingContext context) {
     // The gateway's own handlers replace this one, too.
-    context.response().closeHandler(gone -> {});
+    context.response().closeHandler(_ -> {});
     String wanted = context.request().getHeader("Answer");
     switch (wanted) {
       case "never" -> {}

@@ -86,10 +86,10 @@ class ClientRequestsTest {
     UnknownFieldSet document = UnknownFieldSet.parseFrom(reply.bytes().getBytes());
     assertThat(text(document, 1)).isEqualTo("2.0");
     Set<String> described = new TreeSet<>();
-    for (UnknownFieldSet definition : messages(messages(document, 9).get(0), 1)) {
-      for (UnknownFieldSet extension : messages(messages(definition, 2).get(0), 31)) {
+    for (UnknownFieldSet definition : messages(messages(document, 9).getFirst(), 1)) {
+      for (UnknownFieldSet extension : messages(messages(definition, 2).getFirst(), 31)) {
         if (text(extension, 1).equals("x-kubernetes-group-version-kind")) {
-          described.add(text(messages(extension, 2).get(0), 2));
+          described.add(text(messages(extension, 2).getFirst(), 2));
         }
       }
     }
@@ -204,7 +204,7 @@ class ClientRequestsTest {
         .isEmpty();
     List<JsonNode> others = client.watch(definitions + "?watch=1&resourceVersion=5");
     await().untilAsserted(() -> assertThat(others).hasSize(1));
-    assertThat(others.get(0).at("/object/code").asInt()).isEqualTo(410);
+    assertThat(others.getFirst().at("/object/code").asInt()).isEqualTo(410);
     List<JsonNode> all =
         client.watch(
             definitions
@@ -226,7 +226,7 @@ class ClientRequestsTest {
   }
 
   private static String text(UnknownFieldSet message, int number) {
-    return message.getField(number).getLengthDelimitedList().get(0).toStringUtf8();
+    return message.getField(number).getLengthDelimitedList().getFirst().toStringUtf8();
   }
 
   /** Python's typed client sends only the fields that its caller has set. */

@@ -30,7 +30,7 @@ class CommandLineLoginTest extends TwoGateways {
   void anybodyLearnsTheAddressAndTheCa() throws Exception {
     JsonNode target = first.send("GET", "/auth/login", null, null).body();
 
-    var ca = Pem.certificate(Files.readString(gateways.get(0).folder().resolve("ca.crt")));
+    var ca = Pem.certificate(Files.readString(gateways.getFirst().folder().resolve("ca.crt")));
     assertThat(target.path("url").asText()).isEqualTo(PAGE);
     assertThat(Pem.certificate(target.path("certificateAuthority").asText())).isEqualTo(ca);
     assertThat(target.path("fingerprint").asText()).isEqualTo(Fingerprint.of(ca).toString());
@@ -123,7 +123,7 @@ class CommandLineLoginTest extends TwoGateways {
     clock.advance(Duration.ofSeconds(5));
     assertThat(list(second, token).code()).isEqualTo(401);
     assertThat(bystander.list(first, "default").code()).isEqualTo(200);
-    assertThat(gateways.get(0).audited).contains("root revoke usersessions 200");
+    assertThat(gateways.getFirst().audited).contains("root revoke usersessions 200");
   }
 
   @Test

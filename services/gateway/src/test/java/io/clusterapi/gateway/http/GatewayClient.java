@@ -105,13 +105,13 @@ final class GatewayClient implements AutoCloseable {
         .compose(
             request ->
                 request
-                    .exceptionHandler(cancelled -> {})
+                    .exceptionHandler(_ -> {})
                     .end()
                     .map(
-                        sent -> {
+                        _ -> {
                           request
                               .response()
-                              .onSuccess(early -> early.exceptionHandler(cancelled -> {}));
+                              .onSuccess(early -> early.exceptionHandler(_ -> {}));
                           return request.reset();
                         }))
         .toCompletionStage()
@@ -124,10 +124,10 @@ final class GatewayClient implements AutoCloseable {
   HttpConnection cancelWatch(String path, String authorization) {
     return client
         .request(options("GET", path, authorization))
-        .compose(request -> request.exceptionHandler(cancelled -> {}).send())
+        .compose(request -> request.exceptionHandler(_ -> {}).send())
         .map(
             answer -> {
-              answer.exceptionHandler(cancelled -> {});
+              answer.exceptionHandler(_ -> {});
               answer.request().reset();
               return answer.request().connection();
             })
@@ -172,7 +172,7 @@ final class GatewayClient implements AutoCloseable {
     List<Kind> kinds = Stream.concat(Kinds.all().stream(), InstallationKinds.ALL.stream()).toList();
     Discovery discovery = new Discovery(kinds).addEvents();
     SelfReviews.describe(discovery);
-    return new OpenApi(kinds, discovery, path -> true);
+    return new OpenApi(kinds, discovery, _ -> true);
   }
 
   static void checkDescribed(HttpClientResponse response, Buffer body) {
@@ -260,7 +260,7 @@ final class GatewayClient implements AutoCloseable {
     List<JsonNode> messages = new CopyOnWriteArrayList<>();
     sockets
         .webSocket()
-        .closeHandler(closed -> onClose.run())
+        .closeHandler(_ -> onClose.run())
         .textMessageHandler(text -> messages.add(json(Buffer.buffer(text))))
         .connect(options)
         .toCompletionStage()

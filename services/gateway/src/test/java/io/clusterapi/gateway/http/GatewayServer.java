@@ -83,7 +83,7 @@ import java.util.function.Consumer;
 
 /** A gateway with TLS on a free loopback port, and services over in-memory stores behind it. */
 final class GatewayServer implements AutoCloseable {
-  private static final InternalTls NO_TLS = new InternalTls(key -> Optional.empty());
+  private static final InternalTls NO_TLS = new InternalTls(_ -> Optional.empty());
 
   private final Vertx vertx;
   private final HttpServer server;
@@ -212,7 +212,7 @@ final class GatewayServer implements AutoCloseable {
         host.isPresent() || !owners.contains(Owner.CONTROLPLANE)
             ? StoredRights.none()
             : new StoredRights(
-                request -> readRights(), () -> System.nanoTime() + elapsed.toNanos());
+                _ -> readRights(), () -> System.nanoTime() + elapsed.toNanos());
     AccountTokens tokens =
         new AccountTokens(() -> List.of(ApiServer.TOKEN.repeat(2)), stored, Clock.systemUTC());
     authentication.withAccounts(tokens);
@@ -280,7 +280,7 @@ final class GatewayServer implements AutoCloseable {
             new Plans.Services(
                 gateway::tryAsUser,
                 forwarding,
-                (owner, name, request) -> forecasts.apply(owner, request))));
+                (owner, _, request) -> forecasts.apply(owner, request))));
   }
 
   /**

@@ -170,7 +170,7 @@ class GatewayServiceTest {
       assertThat(
               IntStream.range(0, 220)
                   .mapToObj(
-                      watch -> client.cancelWatch(CLUSTERS + "?watch=1", "Bearer admin-token"))
+                      _ -> client.cancelWatch(CLUSTERS + "?watch=1", "Bearer admin-token"))
                   .distinct())
           .hasSize(1);
     }

@@ -273,11 +273,11 @@ class GatewayTest {
     assertThat(lines)
         .extracting(line -> line.at("/object/involvedObject/kind").asText())
         .containsExactly("ConfigMap", "Cluster");
-    String resumed = lines.get(0).at("/object/metadata/resourceVersion").asText();
+    String resumed = lines.getFirst().at("/object/metadata/resourceVersion").asText();
     assertThat(new java.math.BigInteger(resumed)).isGreaterThan(new java.math.BigInteger(version));
     List<JsonNode> again = watching(events + "?watch=1&resourceVersion=" + resumed);
     await().untilAsserted(() -> assertThat(again).hasSize(1));
-    assertThat(again.get(0).at("/object/involvedObject/name").asText()).isEqualTo("two");
+    assertThat(again.getFirst().at("/object/involvedObject/name").asText()).isEqualTo("two");
   }
 
   @Test

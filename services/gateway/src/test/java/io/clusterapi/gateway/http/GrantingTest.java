@@ -51,7 +51,7 @@ class GrantingTest {
   @BeforeAll
   static void start() {
     gateway = new GatewayServer(folder, List.of(Owner.CONTROLPLANE, Owner.CLUSTER));
-    gateway.serve((owner, request) -> Future.succeededFuture(request));
+    gateway.serve((_, request) -> Future.succeededFuture(request));
     client = new GatewayClient(gateway);
     create(
         ADMIN,

@@ -114,7 +114,7 @@ class HistoriesTest {
             ROOT + "/namespaces/default/clusterhistories?watch=1&fieldSelector=metadata.name=demo");
 
     await().until(() -> !lines.isEmpty());
-    assertThat(lines.get(0).path("kind").asText()).contains("Machine.cluster.x-k8s.io");
+    assertThat(lines.getFirst().path("kind").asText()).contains("Machine.cluster.x-k8s.io");
   }
 
   @Test

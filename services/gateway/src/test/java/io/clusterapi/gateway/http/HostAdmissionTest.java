@@ -159,7 +159,7 @@ class HostAdmissionTest {
     configure(
         "validating",
         calling(
-            request -> {
+            _ -> {
               reviews.incrementAndGet();
               return "{allowed: true}";
             }));
@@ -172,7 +172,7 @@ class HostAdmissionTest {
 
   @Test
   void aWebhookSeesTheResultingObjectOfEveryKindOfWrite() {
-    configure("validating", calling(request -> "{allowed: true, warnings: [noted]}"));
+    configure("validating", calling(_ -> "{allowed: true, warnings: [noted]}"));
 
     Reply created = client.post(deployments, deployment("a", 1));
     ObjectNode changed = (ObjectNode) created.body();
@@ -208,8 +208,8 @@ class HostAdmissionTest {
             "CREATE MachineDeployment b - 6",
             "DELETE MachineDeployment a 5 -",
             "DELETE MachineDeployment b 6 -");
-    assertThat(seen.get(0).at("/userInfo/username").asText()).isEqualTo("root");
-    assertThat(seen.get(0).at("/object/spec/selector")).as("the owner's defaults").isNotEmpty();
+    assertThat(seen.getFirst().at("/userInfo/username").asText()).isEqualTo("root");
+    assertThat(seen.getFirst().at("/object/spec/selector")).as("the owner's defaults").isNotEmpty();
     assertThat(client.get(deployments).body().path("items")).isEmpty();
   }
 
@@ -219,7 +219,7 @@ class HostAdmissionTest {
     configure(
         "validating",
         "clientConfig: "
-            + webhooks.serve(request -> "{allowed: false, status: {code: 403, message: no way}}"));
+            + webhooks.serve(_ -> "{allowed: false, status: {code: 403, message: no way}}"));
 
     for (Reply reply :
         List.of(
@@ -239,7 +239,7 @@ class HostAdmissionTest {
     configure(
         "mutating",
         calling(
-            request ->
+            _ ->
                 patching(
                     "[{op: add, path: /spec/clusterName, value: demo}, {op: add, path: /metadata/labels/added, value: x}]")));
     ObjectNode incomplete = yaml(deployment("a", 1));
@@ -264,7 +264,7 @@ class HostAdmissionTest {
                     patching(
                         "[{op: add, path: /metadata/labels/size, value: s%s}]"
                             .formatted(request.at("/object/spec/replicas")))),
-        calling(request -> patching("[{op: replace, path: /spec/replicas, value: 7}]")));
+        calling(_ -> patching("[{op: replace, path: /spec/replicas, value: 7}]")));
 
     assertThat(
             client
@@ -281,21 +281,21 @@ class HostAdmissionTest {
     String older = "rules: " + ALL.replace("apiVersions: ['*']", "apiVersions: [v1beta1]") + ", ";
     configure(
         "mutating",
-        older + "matchPolicy: Exact, " + calling(request -> "{allowed: false}"),
-        older + calling(request -> patching("[{op: add, path: /spec/minReadySeconds, value: 9}]")));
+        older + "matchPolicy: Exact, " + calling(_ -> "{allowed: false}"),
+        older + calling(_ -> patching("[{op: add, path: /spec/minReadySeconds, value: 9}]")));
 
     Reply created = client.post(deployments, deployment("a", 1));
 
     assertThat(created.body().at("/spec/template/spec/minReadySeconds").asInt())
         .as(created.message())
         .isEqualTo(9);
-    assertThat(seen.get(0).at("/object/apiVersion").asText()).endsWith("v1beta1");
-    assertThat(seen.get(0).at("/requestKind/version").asText()).isEqualTo("v1beta2");
+    assertThat(seen.getFirst().at("/object/apiVersion").asText()).endsWith("v1beta1");
+    assertThat(seen.getFirst().at("/requestKind/version").asText()).isEqualTo("v1beta2");
   }
 
   @Test
   void selectorsAndConditionsKeepAWebhookOut() {
-    Function<JsonNode, String> deny = request -> "{allowed: false}";
+    Function<JsonNode, String> deny = _ -> "{allowed: false}";
     configure(
         "validating",
         "objectSelector: {matchExpressions: [{key: app, operator: NotIn, values: [a]}]}, "
@@ -315,11 +315,11 @@ class HostAdmissionTest {
         "validating",
         "failurePolicy: Ignore, "
             + calling(
-                request -> {
+                _ -> {
                   throw new IllegalStateException();
                 }),
         "timeoutSeconds: 1, matchConditions: [{name: slow, expression: request.name == 'slow'}], "
-            + calling(request -> null));
+            + calling(_ -> null));
 
     assertThat(client.post(deployments, deployment("a", 1)).code()).isEqualTo(201);
     Reply failed = client.post(deployments, deployment("slow", 1));
@@ -331,9 +331,9 @@ class HostAdmissionTest {
   void aDryRunReachesOnlyWebhooksWithoutSideEffects() {
     configure(
         "mutating",
-        calling(request -> ALLOW),
+        calling(_ -> ALLOW),
         "sideEffects: Some, matchConditions: [{name: b, expression: request.name == 'b'}], "
-            + calling(request -> ALLOW));
+            + calling(_ -> ALLOW));
 
     assertThat(client.post(deployments + "?dryRun=All", deployment("a", 1)).code()).isEqualTo(201);
     assertThat(client.post(deployments + "?dryRun=All", deployment("b", 1)).message())
@@ -349,7 +349,7 @@ class HostAdmissionTest {
     configure(
         "validating",
         calling(
-            request -> {
+            _ -> {
               if (first.getAndSet(false)) {
                 patch("/a", ApiCall.MERGE_PATCH, "{\"spec\": {\"replicas\": 2}}");
               }
@@ -359,7 +359,7 @@ class HostAdmissionTest {
     JsonNode stored = patch("/a", ApiCall.MERGE_PATCH, "{\"spec\": {\"paused\": true}}").body();
 
     assertThat(stored.at("/spec/replicas").asInt()).isEqualTo(2);
-    assertThat(seen.get(seen.size() - 1).at("/object/spec")).isEqualTo(stored.path("spec"));
+    assertThat(seen.getLast().at("/object/spec")).isEqualTo(stored.path("spec"));
   }
 
   @Test

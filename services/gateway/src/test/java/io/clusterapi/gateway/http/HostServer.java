@@ -197,7 +197,7 @@ final class HostServer implements AutoCloseable {
       response.end(given.get(path).toString());
     } else if (request.getParam("watch") != null) {
       response.setChunked(true).writeHead();
-      watchers.computeIfAbsent(path, any -> new ArrayList<>()).add(response);
+      watchers.computeIfAbsent(path, _ -> new ArrayList<>()).add(response);
       list(path).forEach(object -> response.write(event("ADDED", object)));
     } else if (request.getParam("limit") != null) {
       ObjectNode list = Mapper.json().createObjectNode();

@@ -58,7 +58,7 @@ final class InMemoryTickets {
       case "replace" ->
           rows.computeIfPresent(
               id,
-              (same, old) ->
+              (_, old) ->
                   old.value().equals(request.path("expected").asText())
                       ? new Row(old.holder(), value)
                       : old);

@@ -34,7 +34,7 @@ class OpenApiTest {
           Kinds.all().stream()
               .map(Kind::owner)
               .distinct()
-              .collect(Collectors.toMap(owner -> owner, owner -> "http://unused.invalid:1")));
+              .collect(Collectors.toMap(owner -> owner, _ -> "http://unused.invalid:1")));
   private static final OpenApi API = GatewayClient.OPEN_API;
   private static final JsonNode WHOLE = API.whole();
   private static final List<String> PATHS =

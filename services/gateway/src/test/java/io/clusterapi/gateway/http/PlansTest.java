@@ -50,7 +50,7 @@ class PlansTest {
         new GatewayServer(
             folder,
             List.of(Owner.CLUSTER, Owner.MACHINE, Owner.CONTROLPLANE, Owner.provider("aws")));
-    gateway.serve((owner, request) -> forecast(request));
+    gateway.serve((_, request) -> forecast(request));
     client = new GatewayClient(gateway);
     String example = Files.readString(Path.of("../../examples/aws-topology.yaml"));
     for (var manifest : Manifests.read(example, Limits.DEFAULT)) {

@@ -65,7 +65,7 @@ class RestartsTest {
     HttpServer owner = startOwner();
     Path tokens = Files.writeString(folder.resolve("t"), "admin-token-00001,root,9,capi:admins\n");
     Owners owners = new Owners(Map.of(Owner.CLUSTER, "http://127.0.0.1:" + ownerPort));
-    InternalTls tls = new InternalTls(key -> Optional.empty());
+    InternalTls tls = new InternalTls(_ -> Optional.empty());
     InternalToken token = InternalToken.of("a-token-for-tests-only");
     OwnerClient calls = new OwnerClient(vertx, tls, owners, token);
     forwarding =
@@ -94,7 +94,7 @@ class RestartsTest {
                 writes,
                 null,
                 null,
-                (user, right, code) -> audited.add(code),
+                (_, _, code) -> audited.add(code),
                 Host.NONE,
                 2 << 20));
     gateway.serve(

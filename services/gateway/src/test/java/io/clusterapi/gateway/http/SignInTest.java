@@ -147,7 +147,7 @@ class SignInTest extends TwoGateways {
 
   @Test
   void noOtherSiteOrPortChangesAnythingWithTheBrowsersCertificate() {
-    GatewayServer gateway = gateways.get(0);
+    GatewayServer gateway = gateways.getFirst();
     String create = CLUSTERS.formatted("default") + "?dryRun=All";
     try (GatewayClient browser = GatewayClient.showing(gateway.url(), gateway.folder(), "admin")) {
       for (String[] foreign :

@@ -122,7 +122,7 @@ class WatchEndTest {
       Forwarding forwarding =
           new Forwarding(
               vertx,
-              new InternalTls(key -> Optional.empty()),
+              new InternalTls(_ -> Optional.empty()),
               new Owners(Map.of(Owner.CONTROLPLANE, "http://127.0.0.1:" + owner.actualPort())),
               InternalToken.of("token"));
 

@@ -55,7 +55,7 @@ final class WebhookServer implements AutoCloseable {
     JsonNode request = review.remove("request");
     vertx
         .executeBlocking(() -> webhooks.get(http.path()).apply(request), false)
-        .onFailure(broken -> http.response().setStatusCode(500).end())
+        .onFailure(_ -> http.response().setStatusCode(500).end())
         .onSuccess(
             response -> {
               if (response != null) {

@@ -45,6 +45,6 @@ final class FakeIdStore implements WriteOnce.IdStore {
             latest.merge(
                 use.path("id").asText(),
                 new Use(content, ""),
-                (last, first) -> last.content().equals(content) ? last : new Use(content, record)));
+                (last, _) -> last.content().equals(content) ? last : new Use(content, record)));
   }
 }

@@ -67,7 +67,7 @@ class ManifestApplierTest {
     Forwarding forwarding =
         new Forwarding(
             vertx,
-            new InternalTls(key -> Optional.empty()),
+            new InternalTls(_ -> Optional.empty()),
             new Owners(Map.of(Owner.CONTROLPLANE, owner)),
             InternalToken.of(ApiServer.TOKEN));
     return new ManifestApplier(
@@ -115,7 +115,7 @@ class ManifestApplierTest {
   void aResultQuotesSubmittedValuesButNoStoredOnes() {
     ManifestObject submitted =
         Manifests.read("{apiVersion: v1, kind: A, metadata: {name: a}, b: banana}", Limits.DEFAULT)
-            .get(0);
+            .getFirst();
     String refusal =
         "[b: Invalid value: \"banana\": no version, c: Invalid value: \"hunter2\": no number]";
     ManifestResult.Builder answer =
@@ -132,8 +132,8 @@ class ManifestApplierTest {
     assertThat(
             List.of(
                 result.getMessage(),
-                result.getWarnings().get(0),
-                result.getProblems().get(0).getMessage()))
+                result.getWarnings().getFirst(),
+                result.getProblems().getFirst().getMessage()))
         .containsOnly(refusal.replace("\"hunter2\"", "[hidden]"));
   }
 
@@ -153,7 +153,7 @@ class ManifestApplierTest {
   void aSubmissionDeliveredTwiceChangesNothing() {
     run(ManifestAction.APPLY, MANIFEST);
 
-    assertThat(run(ManifestAction.APPLY, MANIFEST).get(0).getOutcome())
+    assertThat(run(ManifestAction.APPLY, MANIFEST).getFirst().getOutcome())
         .isEqualTo(Outcome.UNCHANGED);
   }
 
@@ -170,9 +170,9 @@ class ManifestApplierTest {
   void deletingIsAcceptedOnceAndUnchangedAfterwards() {
     run(ManifestAction.APPLY, MANIFEST);
 
-    assertThat(run(ManifestAction.DELETE, MANIFEST).get(0).getOutcome())
+    assertThat(run(ManifestAction.DELETE, MANIFEST).getFirst().getOutcome())
         .isEqualTo(Outcome.ACCEPTED);
-    assertThat(run(ManifestAction.DELETE, MANIFEST).get(0).getOutcome())
+    assertThat(run(ManifestAction.DELETE, MANIFEST).getFirst().getOutcome())
         .isEqualTo(Outcome.UNCHANGED);
   }
 
@@ -199,8 +199,8 @@ class ManifestApplierTest {
       List<ManifestResult> results = run(ManifestAction.APPLY, manifest);
 
       assertThat(results).hasSize(1);
-      assertThat(results.get(0).getDocument()).isEqualTo(-1);
-      assertThat(results.get(0).getOutcome()).isEqualTo(Outcome.REFUSED);
+      assertThat(results.getFirst().getDocument()).isEqualTo(-1);
+      assertThat(results.getFirst().getOutcome()).isEqualTo(Outcome.REFUSED);
     }
   }
 
@@ -211,7 +211,7 @@ class ManifestApplierTest {
         run(
                 ManifestAction.APPLY,
                 MANIFEST.replace("{name: one}", "{name: one, namespace: leaving}"))
-            .get(0);
+            .getFirst();
 
     assertThat(used).containsOnly("default");
     assertThat(late.getCode()).isEqualTo(403);
@@ -224,7 +224,7 @@ class ManifestApplierTest {
         run(
                 ManifestAction.APPLY,
                 "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\nstringData: {p: hunter2}\n")
-            .get(0);
+            .getFirst();
 
     assertThat(result.getCode()).isEqualTo(403);
     assertThat(result.getMessage()).doesNotContain("hunter2");
@@ -237,7 +237,7 @@ class ManifestApplierTest {
         String manifest =
             "apiVersion: %s\nkind: %s\nmetadata: {name: a}\n"
                 .formatted(kind.apiVersion(), kind.kind());
-        assertThat(run(action, manifest).get(0).getMessage()).contains("not accepted on Kafka");
+        assertThat(run(action, manifest).getFirst().getMessage()).contains("not accepted on Kafka");
       }
     }
   }
@@ -246,7 +246,7 @@ class ManifestApplierTest {
   void anOwnerThatStaysAwayIsARefusalThatSaysSo() {
     server.close();
 
-    ManifestResult result = run(ManifestAction.APPLY, MANIFEST).get(0);
+    ManifestResult result = run(ManifestAction.APPLY, MANIFEST).getFirst();
 
     assertThat(result.getCode()).isEqualTo(503);
     assertThat(result.getReason()).isEqualTo("ServiceUnavailable");
@@ -256,20 +256,20 @@ class ManifestApplierTest {
   void aWriteWithAnUnknownOutcomeIsRepeated() {
     applier = newApplier(serveWrites(504, 200), Patience.PATIENCE);
 
-    assertThat(run(ManifestAction.DELETE, MANIFEST).get(0).getCode()).isEqualTo(200);
+    assertThat(run(ManifestAction.DELETE, MANIFEST).getFirst().getCode()).isEqualTo(200);
   }
 
   @Test
   void anOutageDoesNotHideThatAnEarlierTryMayBeStored() {
     applier = newApplier(serveWrites(504, 503), Duration.ofMillis(600));
 
-    assertThat(run(ManifestAction.DELETE, MANIFEST).get(0).getCode()).isEqualTo(504);
+    assertThat(run(ManifestAction.DELETE, MANIFEST).getFirst().getCode()).isEqualTo(504);
   }
 
   @Test
   void aKindNobodyServesIsRefusedWithItsName() {
     ManifestResult result =
-        run(ManifestAction.APPLY, "apiVersion: v9/x\nkind: Teapot\nmetadata: {name: t}\n").get(0);
+        run(ManifestAction.APPLY, "apiVersion: v9/x\nkind: Teapot\nmetadata: {name: t}\n").getFirst();
 
     assertThat(result.getCode()).isEqualTo(404);
     assertThat(result.getMessage()).contains("Teapot");
@@ -322,7 +322,7 @@ class ManifestApplierTest {
                 ? Future.succeededFuture(WriteOnce.empty(200))
                 : ids.call(owner, request);
 
-    assertThat(deliver(first).get(0).getReason()).isEqualTo("Repeated");
+    assertThat(deliver(first).getFirst().getReason()).isEqualTo("Repeated");
     assertThat(stored()).hasValue("b");
   }
 
@@ -330,8 +330,8 @@ class ManifestApplierTest {
   void aRecordThatAnOutageRefusedDoesNotOvertakeItsSuccessorAfterARestart() {
     restart();
     Submission[] records = {set("a"), set("b")};
-    idStore = (owner, request) -> Future.succeededFuture(WriteOnce.empty(503));
-    assertThat(deliver(records[0]).get(0).getCode()).isEqualTo(503);
+    idStore = (_, _) -> Future.succeededFuture(WriteOnce.empty(503));
+    assertThat(deliver(records[0]).getFirst().getCode()).isEqualTo(503);
     idStore = ids;
     deliver(records[1]);
     restart();
@@ -370,7 +370,7 @@ class ManifestApplierTest {
 
   @Test
   void anUnknownHeaderIsAWarning() {
-    ManifestResult result = deliver(set("a", "capi-actor=ci", "capi-uid=7", "b3=1")).get(0);
+    ManifestResult result = deliver(set("a", "capi-actor=ci", "capi-uid=7", "b3=1")).getFirst();
 
     assertThat(result.getWarnings()).hasSize(2).first().asString().contains("capi-actor");
     assertThat(stored()).hasValue("a");
@@ -405,7 +405,7 @@ class ManifestApplierTest {
 
     assertThat(
             run(ManifestAction.DELETE, MANIFEST.replace("name: one", "name: one, uid: old"))
-                .get(0)
+                .getFirst()
                 .getCode())
         .isEqualTo(409);
     assertThat(stored()).isPresent();
@@ -426,7 +426,7 @@ class ManifestApplierTest {
   }
 
   private ManifestResult dryRun(String manifest) {
-    return run(ManifestAction.APPLY, manifest, true).get(0);
+    return run(ManifestAction.APPLY, manifest, true).getFirst();
   }
 
   @Test
@@ -439,10 +439,10 @@ class ManifestApplierTest {
         run(ManifestAction.APPLY, MANIFEST + list.formatted("1,".repeat(1_000_000)));
 
     assertThat(object).extracting(ManifestResult::getCode).containsExactly(413);
-    assertThat(object.get(0).getMessage())
+    assertThat(object.getFirst().getMessage())
         .contains("document 3: ConfigMap big", "the limit is 64000");
     assertThat(all).extracting(ManifestResult::getCode).containsExactly(413);
-    assertThat(all.get(0).getMessage()).contains("document 3", "more than 200000 values");
+    assertThat(all.getFirst().getMessage()).contains("document 3", "more than 200000 values");
     assertThat(audited).isEmpty();
   }
 

@@ -76,7 +76,7 @@ class SubmissionTest {
             .parse(ManifestSubmitted.getClassSchema().toString().replace("dryRun", "orphan"));
 
     assertThatThrownBy(
-            () -> Submission.read(record(0, "k", avro), new EventCodec(fingerprint -> newer)))
+            () -> Submission.read(record(0, "k", avro), new EventCodec(_ -> newer)))
         .hasMessageContaining("different fields");
   }
 

@@ -129,7 +129,7 @@ class OperationRightsTest {
   private static String refusal(List<String> granted, ObjectNode object, ObjectNode old) {
     OperationRights rights =
         new OperationRights(
-            (user, right) ->
+            (_, right) ->
                 Future.succeededFuture(
                     right.namespace().equals("team")
                         && granted.contains(

@@ -136,7 +136,7 @@ class ReferenceRightsTest {
             - {users: [writer], namespaces: ['*'], role: edit}
             """);
     Map<Owner, String> identities =
-        Owner.values().stream().collect(Collectors.toMap(owner -> owner, owner -> "identities"));
+        Owner.values().stream().collect(Collectors.toMap(owner -> owner, _ -> "identities"));
     Authorization authorization =
         new Authorization(Roles.read(Optional.of(roles.toString())), Optional.empty());
     rights = new ReferenceRights(authorization, new NamedSources(identities));

@@ -43,7 +43,7 @@ class FeatureLevelsTest {
     levels =
         new FeatureLevels(
             new Authorization(Roles.read(Optional.of(roles.toString())), Optional.empty()),
-            (user, right, code) -> audited.add(code),
+            (_, _, code) -> audited.add(code),
             services.keySet(),
             (owner, request) -> {
               if (request.has("set")) {

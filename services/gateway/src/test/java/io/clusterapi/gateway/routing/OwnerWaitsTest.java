@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** When a request may go to its owner, and to which of its addresses. */
 class OwnerWaitsTest {
-  private static final InternalTls NO_TLS = new InternalTls(key -> Optional.empty());
+  private static final InternalTls NO_TLS = new InternalTls(_ -> Optional.empty());
   private static final InternalToken TOKEN = InternalToken.of("a-token-for-tests-only");
 
   private final Vertx vertx = Vertx.vertx();
@@ -45,7 +45,7 @@ class OwnerWaitsTest {
     OwnerWaits waits =
         new OwnerWaits(
             vertx,
-            (owner, limit) -> {
+            (_, _) -> {
               Promise<Void> answer = Promise.promise();
               asked.add(answer);
               return answer.future();
@@ -55,7 +55,7 @@ class OwnerWaitsTest {
     asked.get(0).fail("refused");
 
     List<Future<Void>> storm =
-        IntStream.range(0, 1_500).mapToObj(i -> waits.await(Owner.MACHINE, caller("b"))).toList();
+        IntStream.range(0, 1_500).mapToObj(_ -> waits.await(Owner.MACHINE, caller("b"))).toList();
     Future<Void> last = waits.await(Owner.MACHINE, caller("c"));
     assertThat(waits.waiting()).isEqualTo(1_000);
     await().until(() -> asked.size() == 2);
@@ -99,7 +99,7 @@ class OwnerWaitsTest {
   void anyReplicaThatAnswersIsUsed() {
     String live = listen(request -> request.response().end("{}"));
     HttpServer ended =
-        finish(vertx.createHttpServer().requestHandler(r -> {}).listen(0, "127.0.0.1"));
+        finish(vertx.createHttpServer().requestHandler(_ -> {}).listen(0, "127.0.0.1"));
     String both = "http://127.0.0.1:" + ended.actualPort() + ", " + live;
     finish(ended.close());
 

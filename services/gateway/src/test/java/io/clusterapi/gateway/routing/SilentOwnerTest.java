@@ -48,7 +48,7 @@ class SilentOwnerTest {
 
   @Test
   void aRequestWithoutAnAnswerEndsWithA503ThatNamesTheService() {
-    WholeAnswer answer = finish(forwardTo(request -> {}));
+    WholeAnswer answer = finish(forwardTo(_ -> {}));
 
     assertThat(answer.code()).isEqualTo(503);
     assertThat(answer.body().toString()).contains("(cluster) does not answer");
@@ -65,7 +65,7 @@ class SilentOwnerTest {
   @Test
   void aWriteThatFoundNoConnectionMayBeRepeated() {
     HttpServer gone =
-        finish(vertx.createHttpServer().requestHandler(request -> {}).listen(0, "127.0.0.1"));
+        finish(vertx.createHttpServer().requestHandler(_ -> {}).listen(0, "127.0.0.1"));
     String address = "http://127.0.0.1:" + gone.actualPort();
     finish(gone.close());
 
@@ -108,7 +108,7 @@ class SilentOwnerTest {
   private Forwarding newForwarding(String owner, Duration timeout) {
     return new Forwarding(
         vertx,
-        new InternalTls(key -> Optional.empty()),
+        new InternalTls(_ -> Optional.empty()),
         new Owners(Map.of(Owner.CLUSTER, owner)),
         InternalToken.of("token"),
         PATIENCE,

@@ -17,7 +17,7 @@ class WaitingRoomTest {
     assertThat(room.enter("b1", "b", 10)).containsExactly("a4");
     assertThat(room.enter("b2", "b", 10)).containsExactly("a3");
     assertThat(room.enter("b3", "b", 10)).as("the shares are equal").containsExactly("b3");
-    assertThat(room.leaveAll(any -> true)).containsExactly("a1", "a2", "b1", "b2");
+    assertThat(room.leaveAll(_ -> true)).containsExactly("a1", "a2", "b1", "b2");
   }
 
   @Test

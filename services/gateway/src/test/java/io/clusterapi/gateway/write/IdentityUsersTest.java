@@ -67,7 +67,7 @@ class IdentityUsersTest {
     List<String> warnings = new ArrayList<>();
     new IdentityUsers(
             new Authorization(Roles.read(Optional.of(roles.toString())), Optional.empty()),
-            (owner, request) ->
+            (_, _) ->
                 Future.succeededFuture(Mapper.valueToTree(new ObjectUser.Found(users))))
         .validate(
             new WriteReview.Change(

@@ -36,7 +36,7 @@ class WritesTest {
       new Writes(
           new Forwarding(
               vertx,
-              new InternalTls(key -> Optional.empty()),
+              new InternalTls(_ -> Optional.empty()),
               new Owners(Map.of(Owner.CONTROLPLANE, server.url())),
               InternalToken.of(ApiServer.TOKEN)),
           Host.NONE);
@@ -70,7 +70,7 @@ class WritesTest {
   }
 
   private Future<Answer> send(String method, String path, String type, String body) {
-    WriteReview allowsAll = write -> true;
+    WriteReview allowsAll = _ -> true;
     return writes.send(
         ApiCall.of(
                 method,

@@ -67,7 +67,7 @@ class MachineAdmission extends ModelRules {
   private boolean isAdmitted(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     try {
       return admit(kind, object, existing, FieldValidation.IGNORE) != null;
-    } catch (AdmissionRefused refused) {
+    } catch (AdmissionRefused _) {
       return false;
     }
   }

@@ -42,7 +42,7 @@ final class MachineQuota {
 
   Optional<NamespaceQuota> findFor(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
     return quota.filter(
-        set -> KINDS.contains(kind) && existing.map(old -> mayGrow(old, object)).orElse(true));
+        _ -> KINDS.contains(kind) && existing.map(old -> mayGrow(old, object)).orElse(true));
   }
 
   private static boolean mayGrow(ObjectNode old, ObjectNode next) {

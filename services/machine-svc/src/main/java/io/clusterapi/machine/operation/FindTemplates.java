@@ -69,7 +69,7 @@ class FindTemplates implements OperationHandler {
     return services
         .find(kind, kind.storageVersion(), template.namespace(), template.name())
         .map(Optional::isPresent)
-        .onFailure(failure -> attempt.attempt() <= 1)
+        .onFailure(_ -> attempt.attempt() <= 1)
         .recoverWithItem(true)
         .onFailure(ServiceClient.Failure.class)
         .transform(

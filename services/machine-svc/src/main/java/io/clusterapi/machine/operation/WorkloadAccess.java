@@ -59,7 +59,7 @@ public class WorkloadAccess {
     JsonNode request;
     try {
       request = Mapper.json().readTree(attempt.intent().request());
-    } catch (java.io.IOException e) {
+    } catch (java.io.IOException _) {
       throw OperationFailure.terminal(
           "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }

@@ -143,7 +143,7 @@ class LargeClusterTest {
   }
 
   private static Work sicken(World world) {
-    world.nodeReady(world.machines().get(0).getMetadata().getName(), false);
+    world.nodeReady(world.machines().getFirst().getMetadata().getName(), false);
     return world.cluster.count(world::react);
   }
 

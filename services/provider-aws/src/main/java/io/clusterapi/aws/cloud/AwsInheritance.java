@@ -262,7 +262,7 @@ public final class AwsInheritance implements Inheritance {
         .filter(
             table ->
                 table.associations().size() == 1
-                    && subnet.equals(table.associations().get(0).subnetId()))
+                    && subnet.equals(table.associations().getFirst().subnetId()))
         .findFirst()
         .map(table -> PartOutcome.ready(table.routeTableId(), Map.of("subnet", subnet)));
   }

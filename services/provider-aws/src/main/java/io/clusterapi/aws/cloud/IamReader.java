@@ -70,7 +70,7 @@ record IamReader(AwsCalls calls, Account account) {
         found ->
             found.isEmpty()
                 ? Uni.createFrom().item(found)
-                : test.apply(found.get()).map(holds -> found.filter(any -> holds)));
+                : test.apply(found.get()).map(holds -> found.filter(_ -> holds)));
   }
 
   private Uni<Optional<String>> findRoleOfProfile(String name) {

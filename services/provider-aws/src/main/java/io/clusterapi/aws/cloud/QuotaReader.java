@@ -32,7 +32,7 @@ record QuotaReader(AwsCalls calls, Account account) {
             answer ->
                 answer.accountAttributes().stream()
                     .filter(one -> one.attributeName().equals("vpc-max-elastic-ips"))
-                    .map(one -> Long.parseLong(one.attributeValues().get(0).attributeValue()))
+                    .map(one -> Long.parseLong(one.attributeValues().getFirst().attributeValue()))
                     .findFirst()
                     .orElseThrow(
                         () ->

@@ -21,7 +21,7 @@ final class AwsCapacities {
 
   private static Optional<String> unknownSize(AWSMachineTemplate template) {
     return Optional.of(template)
-        .filter(any -> template.getStatus() == null || template.getStatus().capacity == null)
+        .filter(_ -> template.getStatus() == null || template.getStatus().capacity == null)
         .map(AWSMachineTemplate::getSpec)
         .map(spec -> spec.template)
         .map(resource -> resource.spec)

@@ -84,7 +84,7 @@ public final class AwsMachineController
         .flatMap(owner -> snapshot.view(MachineDesired.class, "Machine", owner.getName()))
         .filter(machine -> !plain && NodeadmAdoption.isNodeadm(machine.getBootstrapRef()))
         .map(
-            machine ->
+            _ ->
                 Diagnosis.at(
                         "spec.cloudInit.insecureSkipSecretsManager",
                         "nodeadm reads its bootstrap data only from the instance's user data, and cannot fetch"
@@ -342,7 +342,7 @@ public final class AwsMachineController
     plan.parts()
         .part(PartKinds.KEY_INSTANCE)
         .filter(part -> part.phase() == PartPhase.TERMINATING)
-        .ifPresent(part -> status.instanceState = "shutting-down");
+        .ifPresent(_ -> status.instanceState = "shutting-down");
     status.conditions =
         conditions(status, snapshot.now())
             .isFalse(

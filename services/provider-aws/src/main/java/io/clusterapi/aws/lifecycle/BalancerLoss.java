@@ -16,7 +16,7 @@ final class BalancerLoss {
     return findAffected(parts)
         .filter(part -> !part.exists() && Balancer.isHostFixed(object))
         .map(
-            part ->
+            _ ->
                 ("Load balancer %s no longer exists, but this provider did not delete it."
                         + " A new load balancer would not get the address %s, which the Nodes and kubeconfigs use."
                         + " To recover, take an existing etcd snapshot, or copy etcd's data from a control plane"

@@ -26,7 +26,7 @@ public final class EksPublishing {
         new Published<>(
             NodeadmConfig.class,
             Topics.BOOTSTRAP_DESIRED,
-            (config, meta, acts) ->
+            (_, meta, acts) ->
                 BootstrapDesired.newBuilder().setMeta(meta).setActs(acts).build(),
             Topics.BOOTSTRAP_OBSERVED,
             EksPublishing::observed));

@@ -171,7 +171,7 @@ final class NetworkReport {
         .forEach(
             subnet ->
                 complete(
-                    entries.computeIfAbsent(subnet.id(), id -> entry(subnet)), subnet, routed));
+                    entries.computeIfAbsent(subnet.id(), _ -> entry(subnet)), subnet, routed));
     network.subnets = List.copyOf(entries.values());
   }
 

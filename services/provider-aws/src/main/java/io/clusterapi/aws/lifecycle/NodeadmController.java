@@ -113,7 +113,7 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
     } else if (pool.isPresent() || Marks.owner(config, "Machine").isPresent()) {
       InheritedMetadata.follow(config, snapshot);
       pool.ifPresent(
-          any -> Marks.annotate(config, PoolBootstrap.SPEC, ReplacingFields.fingerprint(config)));
+          _ -> Marks.annotate(config, PoolBootstrap.SPEC, ReplacingFields.fingerprint(config)));
       report(
           scope,
           pool.filter(request -> isHeld(config, request)).isPresent()
@@ -150,7 +150,7 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
     return pool.map(PoolInstancesDesired::getLaunch)
         .map(PoolLaunch::getBootstrapRevision)
         .filter(
-            any ->
+            _ ->
                 Marks.annotation(config, READ_FOR).isPresent()
                     || (config.getSpec() != null
                         && !NodeadmData.findSecrets(config.getSpec()).isEmpty()));
@@ -179,7 +179,7 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
           NodeadmCommands.fill(scope.object(), found);
           scope.because(Note.of(LifecycleReason.TemplateCloned, "Cloned from %s", name.get()));
         });
-    return name.filter(any -> template.isEmpty())
+    return name.filter(_ -> template.isEmpty())
         .map(
             "Cannot clone NodeadmConfigTemplate %s, because it does not exist: apply it"
                 ::formatted);

@@ -86,7 +86,7 @@ final class Unsupported {
         .part(PartKinds.KEY_LOAD_BALANCER)
         .filter(made -> !made.kind().equals(kind))
         .flatMap(
-            made ->
+            _ ->
                 refuse(
                     AwsConditions.LOAD_BALANCER,
                     Diagnosis.at(

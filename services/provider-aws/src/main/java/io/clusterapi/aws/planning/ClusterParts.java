@@ -74,7 +74,7 @@ public final class ClusterParts {
 
   public DesiredParts desired() {
     // A cluster whose name is taken can never become ready, so it gets no network.
-    PartSpec name = balancers.get(0).freeName();
+    PartSpec name = balancers.getFirst().freeName();
     if (known.part(KEY_VPC).isEmpty()
         && !ExistingNetwork.isUsed(object, known)
         && known.ready(name.key()).isEmpty()) {

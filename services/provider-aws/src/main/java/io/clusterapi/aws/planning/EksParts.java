@@ -387,7 +387,7 @@ public final class EksParts {
             .dependsOn(EksKinds.KEY_CLUSTER)
             .after(EksKinds.KEY_KUBECONFIG);
     return Optional.of(cniVersion.isPresent() ? part.after(addonKey("vpc-cni")) : part)
-        .filter(any -> needed);
+        .filter(_ -> needed);
   }
 
   private Map<String, String> tagsOf(String key) {

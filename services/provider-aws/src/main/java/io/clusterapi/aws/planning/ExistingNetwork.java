@@ -136,7 +136,7 @@ public final class ExistingNetwork {
   /** Tests whether a subnet is listed, and is not for Pods. Without a list, all subnets stay. */
   private static Predicate<String> offered(AWSCluster object) {
     if (entries(object).findAny().isEmpty()) {
-      return id -> true;
+      return _ -> true;
     }
     return entries(object)
             .filter(

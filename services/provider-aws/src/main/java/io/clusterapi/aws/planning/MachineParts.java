@@ -396,7 +396,7 @@ public final class MachineParts {
           ("This API server would run in %s, but the load balancer forwards only to %s: add"
                   + " a subnet in that zone to spec.controlPlaneLoadBalancer.subnets of the"
                   + " AWSCluster")
-              .formatted(zones.get(0), String.join(", ", Balancer.PRIMARY.zones(clusterParts))));
+              .formatted(zones.getFirst(), String.join(", ", Balancer.PRIMARY.zones(clusterParts))));
     }
     boolean isPublic = Boolean.TRUE.equals(spec.publicIP);
     return Optional.of(

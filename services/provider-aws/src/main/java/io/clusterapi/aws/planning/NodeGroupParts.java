@@ -90,7 +90,7 @@ public final class NodeGroupParts {
     NodeGroupParams.Fixed fixed =
         known
             .id(NodeGroupParams.KEY)
-            .flatMap(id -> applied(known))
+            .flatMap(_ -> applied(known))
             .map(NodeGroupParams::fixed)
             .orElseGet(this::fixed);
     PartSpec group =
@@ -122,8 +122,8 @@ public final class NodeGroupParts {
   private Optional<Release> findHeldRelease(Parts known) {
     return known
         .id(NodeGroupParams.KEY)
-        .filter(any -> held)
-        .flatMap(any -> applied(known))
+        .filter(_ -> held)
+        .flatMap(_ -> applied(known))
         .map(NodeGroupParams::release);
   }
 
@@ -133,7 +133,7 @@ public final class NodeGroupParts {
       return Optional.of(release(null, null));
     }
     List<PartSpec> template = common.ofNodeGroup(hasOwnImage());
-    String wanted = template.get(template.size() - 1).parameters();
+    String wanted = template.getLast().parameters();
     return known
         .ready(PartKinds.KEY_LAUNCH_TEMPLATE)
         .filter(
@@ -154,7 +154,7 @@ public final class NodeGroupParts {
     }
     return known
         .id(NodeGroupParams.KEY)
-        .flatMap(id -> applied(known))
+        .flatMap(_ -> applied(known))
         .map(group -> findZones(group.fixed().subnets()))
         .filter(kept -> !kept.isEmpty() && !kept.equals(wanted))
         .map(
@@ -197,7 +197,7 @@ public final class NodeGroupParts {
   private Release release(String template, String templateVersion) {
     String version =
         EksVersion.parse(request.getLaunch().getVersion())
-            .filter(any -> !hasOwnImage())
+            .filter(_ -> !hasOwnImage())
             .map(EksVersion::toString)
             .orElse(null);
     return new Release(version, spec.amiVersion, template, templateVersion);

@@ -205,7 +205,7 @@ public final class Params {
               ? "%s of owner %s".formatted(namePattern(version), owner)
               : "%s of EKS %s".formatted(eksFamily, version);
       return Optional.of(ImageQuery.of(account, true, label, this))
-          .filter(any -> !version.isEmpty());
+          .filter(_ -> !version.isEmpty());
     }
 
     /** The pattern of the names of the images for a Kubernetes version. */

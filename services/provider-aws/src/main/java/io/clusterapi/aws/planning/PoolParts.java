@@ -101,7 +101,7 @@ public final class PoolParts {
     return PartSpec.of(PartKinds.KEY_SCALING_GROUP, PartKinds.SCALING_GROUP, group)
         .dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE)
         .after(
-            subnetSearch().filter(search -> !exists).stream()
+            subnetSearch().filter(_ -> !exists).stream()
                 .map(PartSpec::key)
                 .toArray(String[]::new))
         .watched();
@@ -198,7 +198,7 @@ public final class PoolParts {
                     .map(PoolParams.Member::image)
                     .filter(Objects::nonNull)
                     .collect(Collectors.toSet())),
-        findLaunchImage(known).filter(any -> written).map(PartState::id));
+        findLaunchImage(known).filter(_ -> written).map(PartState::id));
   }
 
   public Optional<ImageQuery> imageQuery(Account account) {

@@ -149,11 +149,11 @@ public final class SubnetLayout {
             .orElse(List.of());
     Cidr vpc = Cidr.parse(ClusterParts.vpcCidr(object));
     if (!vpc.canSplit(zones.size() + 1)
-        || !vpc.split(zones.size() + 1).get(0).canSplit(zones.size())) {
+        || !vpc.split(zones.size() + 1).getFirst().canSplit(zones.size())) {
       return List.of();
     }
     List<Cidr> blocks = vpc.split(zones.size() + 1);
-    List<Cidr> publics = blocks.get(0).split(zones.size());
+    List<Cidr> publics = blocks.getFirst().split(zones.size());
     List<PlannedSubnet> subnets = new ArrayList<>();
     for (int i = 0; i < zones.size(); i++) {
       subnets.add(derived(publics.get(i), zones.get(i), Use.PUBLIC));

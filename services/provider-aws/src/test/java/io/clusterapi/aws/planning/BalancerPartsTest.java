@@ -47,8 +47,8 @@ class BalancerPartsTest {
                 """,
                 AWSCluster.class);
     AwsTags tags = new AwsTags("demo", "uid-1", Map.of());
-    return new BalancerParts(Balancer.of(cluster).get(0), cluster, "demo", 6443, 6443, tags)
+    return new BalancerParts(Balancer.of(cluster).getFirst(), cluster, "demo", 6443, 6443, tags)
         .inVpc(known)
-        .get(0);
+        .getFirst();
   }
 }

@@ -18,7 +18,7 @@ class CidrTest {
     assertThat(blocks)
         .extracting(Cidr::toString)
         .containsExactly("10.0.0.0/18", "10.0.64.0/18", "10.0.128.0/18", "10.0.192.0/18");
-    assertThat(blocks.get(0).split(3))
+    assertThat(blocks.getFirst().split(3))
         .extracting(Cidr::toString)
         .containsExactly("10.0.0.0/20", "10.0.16.0/20", "10.0.32.0/20");
   }

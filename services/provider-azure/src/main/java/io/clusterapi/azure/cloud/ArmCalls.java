@@ -234,7 +234,7 @@ public final class ArmCalls {
     return listSizes(account, location)
         .onFailure(Registration::missing)
         .transform(
-            failure ->
+            _ ->
                 AzureFailures.exception(
                     Category.NOT_YET,
                     "MissingSubscriptionRegistration",
@@ -389,7 +389,7 @@ public final class ArmCalls {
                       return http.send(method, address, all, body == null ? null : body.toString());
                     })
                 .onFailure(ArmCalls::unauthorized)
-                .invoke(failure -> tokens.refused(account)));
+                .invoke(_ -> tokens.refused(account)));
   }
 
   private static boolean unauthorized(Throwable failure) {

@@ -43,7 +43,7 @@ final class ArmObserver {
     parts.forEach(
         part ->
             lists
-                .computeIfAbsent(ArmType.key(ArmType.listOf(part.id())), key -> new ArrayList<>())
+                .computeIfAbsent(ArmType.key(ArmType.listOf(part.id())), _ -> new ArrayList<>())
                 .add(part));
     return Multi.createFrom()
         .iterable(lists.values())
@@ -70,7 +70,7 @@ final class ArmObserver {
   }
 
   private Uni<List<Sighting>> observeList(Account account, List<PartWatchRequest> parts) {
-    String list = ArmType.listOf(parts.get(0).id());
+    String list = ArmType.listOf(parts.getFirst().id());
     Uni<List<ObjectNode>> listed =
         type == ArmType.GROUP || longLists.isTooLongFor(list, parts.size())
             ? byName(account, parts)

@@ -138,7 +138,7 @@ public final class AzureHttp implements AutoCloseable {
         return Mapper.json().createObjectNode().set("value", tree);
       }
       return tree instanceof ObjectNode object ? object : Mapper.json().createObjectNode();
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       // The body is no JSON, for example a proxy's error page. The status still decides.
       return Mapper.json().createObjectNode();
     }
@@ -166,7 +166,7 @@ public final class AzureHttp implements AutoCloseable {
       return header == null
           ? Optional.empty()
           : Optional.of(Duration.ofSeconds(Long.parseLong(header.trim())));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return Optional.empty();
     }
   }

@@ -64,7 +64,7 @@ final class CloudConfigDriver implements PartDriver {
               if (attempt.request().verb() == Verb.ENSURE) {
                 found.ifPresent(secret -> mustBeReadable(attempt, secret));
               }
-              return found.map(secret -> id(attempt));
+              return found.map(_ -> id(attempt));
             });
   }
 
@@ -135,7 +135,7 @@ final class CloudConfigDriver implements PartDriver {
                 found.filter(secret -> ours(attempt, secret)).isEmpty()
                     ? Uni.createFrom().voidItem()
                     : classified(secrets.delete(config.namespace(), config.name())))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   /** Finds the copies of a password that has changed, once Azure takes the new one. */
@@ -188,7 +188,7 @@ final class CloudConfigDriver implements PartDriver {
     try {
       byte[] document = Base64.getDecoder().decode(secret.getData().getOrDefault("azure.json", ""));
       return Mapper.json().readTree(document).path("aadClientSecret").asText();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Somebody has edited the document, and the parser's message would quote it.
       return "";
     }

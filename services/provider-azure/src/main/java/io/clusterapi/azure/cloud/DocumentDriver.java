@@ -147,7 +147,7 @@ class DocumentDriver extends ArmDriver {
     return calls
         .contents(attempt.account(), id)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .transform(failure -> lookingAgain(id))
+        .transform(_ -> lookingAgain(id))
         .map(contents -> contents.stream().anyMatch(resource -> keepsGroup(attempt, resource)))
         .invoke(shared -> awaitLateNeighbors(id, shared));
   }

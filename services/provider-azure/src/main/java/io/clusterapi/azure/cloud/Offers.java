@@ -65,7 +65,7 @@ final class Offers {
   Uni<Offer> of(Account account, String location) {
     Region region = new Region(account, location);
     Held held = held(region);
-    return held.offer.onFailure().invoke(failure -> forget(region, held));
+    return held.offer.onFailure().invoke(_ -> forget(region, held));
   }
 
   private synchronized Held held(Region region) {

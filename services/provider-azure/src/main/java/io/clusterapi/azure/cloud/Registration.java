@@ -43,7 +43,7 @@ final class Registration {
         .register(service)
         .onFailure(refused -> CloudException.is(refused, Category.UNAUTHORIZED))
         .transform(
-            refused ->
+            _ ->
                 AzureFailures.exception(
                     Category.UNAUTHORIZED,
                     "MissingSubscriptionRegistration",
@@ -57,7 +57,7 @@ final class Registration {
                             service,
                             subscription)))
         .flatMap(
-            answer ->
+            _ ->
                 Uni.createFrom()
                     .failure(
                         AzureFailures.exception(

@@ -255,7 +255,7 @@ public final class Tokens {
                 throw missing(
                     "The certificate at spec.certPath %s cannot be read: %s"
                         .formatted(path, e.getMessage()));
-              } catch (IOException e) {
+              } catch (IOException _) {
                 throw missing("The certificate at spec.certPath %s cannot be read".formatted(path));
               }
             });
@@ -293,7 +293,7 @@ public final class Tokens {
       return TextFiles.read(file).strip();
     } catch (CharConversionException e) {
       throw missing("The federated token in %s cannot be read: %s".formatted(file, e.getMessage()));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw missing("The federated token in %s cannot be read".formatted(file));
     }
   }

@@ -24,7 +24,7 @@ final class AzureCapacities {
 
   private static Optional<String> unknownSize(AzureMachineTemplate template) {
     return Optional.of(template)
-        .filter(any -> template.getStatus() == null || template.getStatus().capacity == null)
+        .filter(_ -> template.getStatus() == null || template.getStatus().capacity == null)
         .map(AzureMachineTemplate::getSpec)
         .map(spec -> spec.template)
         .map(resource -> resource.spec)

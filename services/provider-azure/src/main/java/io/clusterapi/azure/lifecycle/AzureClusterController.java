@@ -125,7 +125,7 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
         .forEach(
             (template, hosts) ->
                 configs.put(
-                    template, CloudConfig.of(object, identity, hosts.get(0).getSpec(), parts)));
+                    template, CloudConfig.of(object, identity, hosts.getFirst().getSpec(), parts)));
     for (AzureMachineTemplate template : templates(snapshot)) {
       configs.putIfAbsent(
           template.getMetadata().getName(),
@@ -167,7 +167,7 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
     return parts
         .part(PartKeys.KEY_GROUP)
         .filter(group -> group.attribute("managed").equals("true"))
-        .filter(group -> place.networkGroup().equalsIgnoreCase(place.group()))
+        .filter(_ -> place.networkGroup().equalsIgnoreCase(place.group()))
         .map(PartState::key);
   }
 

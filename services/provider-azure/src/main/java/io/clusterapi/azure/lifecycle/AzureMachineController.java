@@ -276,7 +276,7 @@ public final class AzureMachineController
     plan.parts()
         .part(PartKeys.KEY_MACHINE)
         .filter(part -> part.phase() == PartPhase.TERMINATING)
-        .ifPresent(part -> status.vmState = AzureConditions.DELETING);
+        .ifPresent(_ -> status.vmState = AzureConditions.DELETING);
     status.conditions =
         conditions(status, snapshot.now())
             .isFalse(

@@ -145,7 +145,7 @@ final class ClusterReporting {
     var network = object.getSpec().networkSpec;
     parts
         .ready(PartKeys.KEY_NETWORK)
-        .filter(part -> network.vnet != null)
+        .filter(_ -> network.vnet != null)
         .ifPresent(part -> network.vnet.id = identifier(network.vnet.id, part));
     parts
         .ready(PartKeys.KEY_API_BALANCER)

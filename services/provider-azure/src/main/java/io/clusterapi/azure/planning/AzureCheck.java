@@ -182,7 +182,7 @@ public final class AzureCheck implements CheckRules {
           question,
           site.account(),
           new Login(),
-          any ->
+          _ ->
               question.unknown(
                   "The check cannot look up " + name,
                   "Specify an exact image version, or verify the image yourself"));

@@ -63,7 +63,7 @@ public final class AzureQuotas {
           .orElseGet(
               () ->
                   demands
-                      .get(0)
+                      .getFirst()
                       .field()
                       .unknown(
                           Subjects.QUOTA,
@@ -149,7 +149,7 @@ public final class AzureQuotas {
     Question question =
         new Question(
             Subjects.QUOTA,
-            all.get(0).field(),
+            all.getFirst().field(),
             "Use fewer or smaller machines, or ask Azure for a higher quota in " + location);
     return new Probe<>(
         question,
@@ -198,7 +198,7 @@ public final class AzureQuotas {
       if (size != null) {
         Demand demand = new Demand(one.field(), size.cpus() * one.machines());
         one.quotas(size.family())
-            .forEach(quota -> demands.computeIfAbsent(quota, key -> new ArrayList<>()).add(demand));
+            .forEach(quota -> demands.computeIfAbsent(quota, _ -> new ArrayList<>()).add(demand));
       }
     }
     return demands;
@@ -214,7 +214,7 @@ public final class AzureQuotas {
     Question question =
         new Question(
             Subjects.QUOTA,
-            demands.get(0).field(),
+            demands.getFirst().field(),
             "Release addresses, or ask Azure for a higher quota in " + location);
     return new Probe<>(
         question,

@@ -70,7 +70,7 @@ public final class AzureRights {
       String group,
       List<String> networkGroups,
       CheckRules.NeededRights needed) {
-    Set<String> actions = new TreeSet<>(RoleDefinition.actions(needed.apply(feature -> true)));
+    Set<String> actions = new TreeSet<>(RoleDefinition.actions(needed.apply(_ -> true)));
     Set<String> certain =
         RoleDefinition.actions(needed.apply(feature -> !ELSEWHERE.contains(feature)));
     // A network in another group may have roles of its own, and may need no change.
@@ -94,7 +94,7 @@ public final class AzureRights {
       String cluster,
       CheckRules.NeededRights needed) {
     Question question = new Question(Subjects.RIGHTS, field, ASSIGN);
-    Set<String> actions = RoleDefinition.dataActions(needed.apply(feature -> true));
+    Set<String> actions = RoleDefinition.dataActions(needed.apply(_ -> true));
     return Probe.of(
         question,
         account,

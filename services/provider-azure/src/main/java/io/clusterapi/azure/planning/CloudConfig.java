@@ -85,7 +85,7 @@ public final class CloudConfig {
     if (usersIdentity) {
       config.put(
           "userAssignedIdentityID",
-          machine.userAssignedIdentities.get(0).providerID.replaceFirst("^azure://", ""));
+          machine.userAssignedIdentities.getFirst().providerID.replaceFirst("^azure://", ""));
     }
     overrides(config, cluster);
     return config;

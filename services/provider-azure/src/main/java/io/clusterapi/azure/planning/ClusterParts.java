@@ -251,7 +251,7 @@ public final class ClusterParts {
   private PartSpec subnet(SubnetSpec subnet, boolean own) {
     ObjectNode properties =
         subnet.cidrBlocks.size() == 1
-            ? Json.object("addressPrefix", subnet.cidrBlocks.get(0))
+            ? Json.object("addressPrefix", subnet.cidrBlocks.getFirst())
             : Json.object("addressPrefixes", subnet.cidrBlocks);
     List<String> needs = new ArrayList<>(List.of(KEY_NETWORK));
     if (own && subnet.securityGroup != null && named(subnet.securityGroup.name)) {

@@ -85,7 +85,7 @@ public final class MachineParts {
     Optional<String> set =
         availabilitySet()
             .filter(
-                any ->
+                _ ->
                     zone().isEmpty()
                         || known.part(KEY_MACHINE).filter(PartState::exists).isPresent());
     String zone = set.isPresent() ? "" : zone();
@@ -372,7 +372,7 @@ public final class MachineParts {
     }
     // Only a declared image can be "latest", so most machines need not read their parameters.
     return machine(known)
-        .filter(any -> spec.image != null)
+        .filter(_ -> spec.image != null)
         .flatMap(part -> ScaleSet.read(part.parameters(), Params.Machine.class))
         .map(Params.Machine::body)
         .flatMap(ImageName::findBooted);

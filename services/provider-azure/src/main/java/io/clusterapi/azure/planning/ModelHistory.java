@@ -40,14 +40,14 @@ public record ModelHistory(List<Entry> models) {
   }
 
   public Entry present() {
-    return models.isEmpty() ? UNKNOWN : models.get(models.size() - 1);
+    return models.isEmpty() ? UNKNOWN : models.getLast();
   }
 
   /** The model of an instance; without a revision if the history does not reach back that far. */
   public Entry of(long created) {
     return models.stream()
         .filter(model -> model.after() < created)
-        .reduce(UNKNOWN, (earlier, later) -> later);
+        .reduce(UNKNOWN, (_, later) -> later);
   }
 
   /**
@@ -70,7 +70,7 @@ public record ModelHistory(List<Entry> models) {
     long newest = created.stream().mapToLong(Long::longValue).max().orElse(0);
     next.add(new Entry(newest, revision, version.length() > LONGEST_VERSION ? "" : version));
     while (new ModelHistory(next).text().length() > LONGEST_TAG) {
-      next.remove(0);
+      next.removeFirst();
     }
     return new ModelHistory(next);
   }

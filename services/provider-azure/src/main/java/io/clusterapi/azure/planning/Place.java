@@ -105,7 +105,7 @@ public final class Place {
     return all.stream()
         .filter(one -> hasPrivateAddress(one) == isPrivate())
         .findFirst()
-        .orElse(all.get(0));
+        .orElse(all.getFirst());
   }
 
   /** The private frontend beside a public one, which gets a load balancer of its own. */

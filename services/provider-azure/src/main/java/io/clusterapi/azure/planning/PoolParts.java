@@ -112,7 +112,7 @@ public final class PoolParts {
     ScaleSet.Model model =
         known
             .ready(size.key())
-            .filter(any -> !lacksImage)
+            .filter(_ -> !lacksImage)
             .map(found -> model(found, image))
             .orElse(null);
     // A zone that loses the size later must not stop the other zones.
@@ -178,7 +178,7 @@ public final class PoolParts {
 
   private PartSpec size(String zone) {
     Map<Capability, String> needs = Capability.neededBy(machine);
-    needs.replaceAll((need, field) -> field.replace("spec.", "spec.template."));
+    needs.replaceAll((_, field) -> field.replace("spec.", "spec.template."));
     Params.Size wanted =
         new Params.Size(place.location(), machine.vmSize, zone, needs, "spec.template.vmSize");
     String key = PartKeys.KEY_SIZE + "-" + ChildNames.suffix(6, text(wanted));

@@ -35,7 +35,7 @@ public final class PowerState {
                             && condition.getStatus() == ConditionStatus.UNKNOWN);
     return parts
         .ready(PartKeys.KEY_MACHINE)
-        .filter(any -> silent)
+        .filter(_ -> silent)
         .map(found -> PartSpec.of(NAME, NAME, new Machine(found.id())).lookedUp().watched());
   }
 

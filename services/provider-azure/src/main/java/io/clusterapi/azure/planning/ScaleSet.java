@@ -84,7 +84,7 @@ public record ScaleSet(
   public static <T> Optional<T> read(String json, Class<T> type) {
     try {
       return Optional.of(Mapper.json().readValue(json, type));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       return Optional.empty();
     }
   }

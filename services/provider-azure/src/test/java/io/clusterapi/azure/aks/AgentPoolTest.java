@@ -145,14 +145,14 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
         running(
             USER + "osType: Windows, scaleSetPriority: Regular, osDiskSizeGB: 0, nodeTaints: []",
             2);
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
     pool.scale(0);
     run.during(A_WHILE);
     assertNoWrite();
 
     pool.scale(1);
 
-    assertThat(pool.ids().get(0)).contains("/resourceGroups/mc_demo_demo_westeurope/");
+    assertThat(pool.ids().getFirst()).contains("/resourceGroups/mc_demo_demo_westeurope/");
   }
 
   @Test
@@ -288,7 +288,7 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
   @Test
   void mistakesAcrossObjectsAreNamed() {
     PoolRun counted = start("counted", USER + "count: 3", 1);
-    publishOwner("counted", same -> {});
+    publishOwner("counted", _ -> {});
     counted.untilSaid("spec.resources[0].spec.count is 3, but MachinePool counted declares 1");
     new PoolRun(run, agentPool("other", "stray", USER))
         .untilSaid("references ManagedCluster other");
@@ -309,7 +309,7 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
     AzureASOManagedMachinePool pool = agentPool(NAME, "work", USER);
     pool.getSpec()
         .resources
-        .get(0)
+        .getFirst()
         .withObject("/metadata/annotations")
         .put("serviceoperator.azure.com/credential-from", "mine");
     run = provisioned(AgentPoolFixture.declare(pool).toArray(HasMetadata[]::new));
@@ -339,7 +339,7 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
   void theOnlyMachineOfASystemPoolGetsItsSuccessorFirst() {
     PoolRun pool = running("mode: System", 1);
 
-    pool.release(pool.ids().get(0));
+    pool.release(pool.ids().getFirst());
     run.during(A_WHILE);
 
     assertThat(pool.ids()).hasSize(1);

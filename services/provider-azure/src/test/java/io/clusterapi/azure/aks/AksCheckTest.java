@@ -76,9 +76,9 @@ class AksCheckTest extends CheckContract<AgentPoolFixture> {
                 .toString())
         .contains("is missing or does not allow");
     run.snapshot().put(namingTheSecret(run.clusterObject()));
-    IntStream.range(0, 20).forEach(round -> run.tick());
+    IntStream.range(0, 20).forEach(_ -> run.tick());
     run.deleteCluster();
-    IntStream.range(0, 20).forEach(round -> run.tick());
+    IntStream.range(0, 20).forEach(_ -> run.tick());
 
     assertThat(run.gone()).isFalse();
     assertThat(cloud.simulator().faults().calls()).isEqualTo(before);

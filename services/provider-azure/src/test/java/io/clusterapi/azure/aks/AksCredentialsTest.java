@@ -179,7 +179,7 @@ class AksCredentialsTest extends OnAks {
         next ->
             next.getSpec()
                 .resources
-                .get(0)
+                .getFirst()
                 .withObject("/metadata/annotations")
                 .put("serviceoperator.azure.com/credential-from", "right"));
     run.until("the group exists", () -> !live().isEmpty());

@@ -326,8 +326,8 @@ public class AksFixture extends AzureFixture implements ManagedFixture {
     return List.of(
         new Drift(
             "a tag of the cluster",
-            run -> changeInAzure("tags: {team: b}"),
-            run -> describe().at("/tags/team").asText().equals("a")));
+            _ -> changeInAzure("tags: {team: b}"),
+            _ -> describe().at("/tags/team").asText().equals("a")));
   }
 
   @Override

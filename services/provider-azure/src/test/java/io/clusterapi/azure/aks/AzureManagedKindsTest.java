@@ -140,10 +140,10 @@ class AzureManagedKindsTest extends OnAks {
     run.edit(plane(run), next -> next.getSpec().identityRef.namespace = "other");
     pool.change(request -> request.setCapacity(3));
     untilSaid(run, "other/id is missing or does not allow");
-    IntStream.range(0, 20).forEach(round -> run.tick());
+    IntStream.range(0, 20).forEach(_ -> run.tick());
     pool.change(request -> request.setDiscarded(true));
     run.deleteCluster();
-    IntStream.range(0, 20).forEach(round -> run.tick());
+    IntStream.range(0, 20).forEach(_ -> run.tick());
 
     assertThat(writes()).isEqualTo(before);
   }
@@ -190,7 +190,7 @@ class AzureManagedKindsTest extends OnAks {
         Proxy.newProxyInstance(
             ClusterSnapshot.class.getClassLoader(),
             new Class<?>[] {ClusterSnapshot.class},
-            (self, method, arguments) ->
+            (_, method, arguments) ->
                 switch (method.getName()) {
                   case "sharedIn" -> Optional.of(identity);
                   case "memory" -> Optional.of(stored);

@@ -64,7 +64,7 @@ class CertificateLoginTest {
     simulator =
         Simulator.start(
             SimulatorSettings.in(folder.resolve("cloud")),
-            (vertx, data, endpoints, machines, ledger, clock) -> new IdleKubeadm());
+            (_, _, _, _, _, _) -> new IdleKubeadm());
     identity.setMetadata(new ObjectMetaBuilder().withNamespace("default").withName("id").build());
     AzureClusterIdentitySpec spec = new AzureClusterIdentitySpec();
     spec.type = "ServicePrincipalCertificate";

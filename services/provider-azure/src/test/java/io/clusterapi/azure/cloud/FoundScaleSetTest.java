@@ -67,8 +67,8 @@ class FoundScaleSetTest {
         .put("message", "Allocation failed.");
     FoundScaleSet found = found(1, failed);
 
-    assertThat(found.state().members().get(0).failure()).isEqualTo("Allocation failed.");
-    assertThat(found.state().members().get(0).runs()).isFalse();
+    assertThat(found.state().members().getFirst().failure()).isEqualTo("Allocation failed.");
+    assertThat(found.state().members().getFirst().runs()).isFalse();
     assertThat(found.isChanging()).isFalse();
     assertThat(found.next(wanted(1, "a", "0"))).isEqualTo(Step.END_RELEASED);
   }

@@ -17,7 +17,7 @@ class OffersTest {
   private final List<String> asked = new ArrayList<>();
   private final Offers offers =
       new Offers(
-          (account, location) -> {
+          (_, location) -> {
             asked.add(location);
             return Uni.createFrom().item(List.of());
           },

@@ -44,7 +44,7 @@ public record Exchange(
   static JsonNode parse(String text) {
     try {
       return Mapper.json().readTree(text);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       return MissingNode.getInstance();
     }
   }

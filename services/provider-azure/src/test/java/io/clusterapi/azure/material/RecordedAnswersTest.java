@@ -134,7 +134,7 @@ class RecordedAnswersTest extends OnSimulator<RecordedAnswersTest.Replaying> {
         .observe(LOGIN, List.of(part))
         .await()
         .atMost(PATIENCE)
-        .get(0);
+        .getFirst();
   }
 
   private static String outcome(Sighting seen) {
@@ -144,7 +144,7 @@ class RecordedAnswersTest extends OnSimulator<RecordedAnswersTest.Replaying> {
   }
 
   private static Map<String, Integer> count(Stream<String> values) {
-    return values.collect(Collectors.toMap(value -> value, value -> 1, Integer::sum));
+    return values.collect(Collectors.toMap(value -> value, _ -> 1, Integer::sum));
   }
 
   @Test
@@ -268,7 +268,7 @@ class RecordedAnswersTest extends OnSimulator<RecordedAnswersTest.Replaying> {
         .allMatch(version -> version.matches(RELEASE));
     assertThat(
             pools
-                .get(0)
+                .getFirst()
                 .with(machines.valueStream().map(ObjectNode.class::cast).toList())
                 .members())
         .hasSameSizeAs(machines)
@@ -310,8 +310,8 @@ class RecordedAnswersTest extends OnSimulator<RecordedAnswersTest.Replaying> {
     assertThat(regions)
         .hasSize(23)
         .allMatch(region -> AksOffers.readVersions(region, "KubernetesOfficial").size() >= 9);
-    assertThat(AksOffers.readVersions(regions.get(0), "KubernetesOfficial"))
+    assertThat(AksOffers.readVersions(regions.getFirst(), "KubernetesOfficial"))
         .contains("1.25", "1.25.6");
-    assertThat(AksOffers.readVersions(regions.get(0), "AKSLongTermSupport")).isEmpty();
+    assertThat(AksOffers.readVersions(regions.getFirst(), "AKSLongTermSupport")).isEmpty();
   }
 }

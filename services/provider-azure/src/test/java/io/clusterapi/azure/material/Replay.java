@@ -77,7 +77,7 @@ final class Replay implements AutoCloseable {
                 new AzureSettings(STEP, STEP, Optional.empty()),
                 usual.maas(),
                 usual.vsphere()),
-            (vertx, data, endpoints, machines, ledger, clock) -> new IdleKubeadm());
+            (_, _, _, _, _, _) -> new IdleKubeadm());
     token =
         send(
                 "POST",
@@ -233,7 +233,7 @@ final class Replay implements AutoCloseable {
     answer
         .headers()
         .map()
-        .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.get(0)));
+        .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
     return new Exchange(method, path, body, answer.statusCode(), headers, answer.body());
   }
 

@@ -93,7 +93,7 @@ final class Specification {
     if (!request.body().isEmpty() && bodies.isEmpty()) {
       problems.add("the operation takes no body");
     } else if (!request.body().isEmpty() || request.method().equals("PUT")) {
-      problems.addAll(validate(operation, bodies.get(0), "body", Exchange.parse(request.body())));
+      problems.addAll(validate(operation, bodies.getFirst(), "body", Exchange.parse(request.body())));
     }
     return problems;
   }
@@ -129,14 +129,14 @@ final class Specification {
 
   private List<JsonNode> parameters(Operation operation, String place) {
     return parameters.computeIfAbsent(
-        List.of(operation, place), key -> operation.parameters(place));
+        List.of(operation, place), _ -> operation.parameters(place));
   }
 
   private List<String> validate(
       Operation operation, JsonNode parameter, String name, JsonNode value) {
     ClientLibrary library = operation.library();
     return schemas
-        .computeIfAbsent(List.of(library, parameter), key -> RequestSchema.of(library, parameter))
+        .computeIfAbsent(List.of(library, parameter), _ -> RequestSchema.of(library, parameter))
         .validate(value)
         .stream()
         .map(

@@ -38,7 +38,7 @@ class ModelHistoryTest {
     }
 
     assertThat(history.text()).hasSizeLessThanOrEqualTo(256);
-    assertThat(history.of(created.get(0)).revision()).isEmpty();
+    assertThat(history.of(created.getFirst()).revision()).isEmpty();
     assertThat(history.with("last", "v1.35.3", List.of()).models()).hasSize(1);
   }
 

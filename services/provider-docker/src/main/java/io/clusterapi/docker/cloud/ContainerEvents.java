@@ -57,7 +57,7 @@ public final class ContainerEvents implements WatchRequestListener {
           .followEvents(this::take)
           .subscribe()
           .with(
-              ended -> followLater(),
+              _ -> followLater(),
               failure -> {
                 // Observations go on without events, and operations report a missing engine.
                 LOG.debugf("The engine's events have ended: %s", failure.getMessage());

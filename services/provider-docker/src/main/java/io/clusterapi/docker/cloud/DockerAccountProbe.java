@@ -46,7 +46,7 @@ public final class DockerAccountProbe implements AccountProbe {
               .readInfo()
               .map(info -> new AccountIdentity(name(address, info), ORIGIN, true))
               .onItemOrFailure()
-              .invoke((found, failure) -> keepFor(failure == null ? KEPT : Duration.ZERO))
+              .invoke((_, failure) -> keepFor(failure == null ? KEPT : Duration.ZERO))
               .plug(SharedAnswer::of);
     }
     return identity;

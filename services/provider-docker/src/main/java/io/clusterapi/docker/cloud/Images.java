@@ -82,7 +82,7 @@ final class Images {
     if (pull.isCompletedExceptionally()) {
       pulls.remove(image, pull);
       return OperationFailure.throttled(
-          "ImagePullFailed", pull.handle((done, failure) -> failure.getMessage()).join(), MISSING);
+          "ImagePullFailed", pull.handle((_, failure) -> failure.getMessage()).join(), MISSING);
     }
     pull.thenRun(() -> pulls.remove(image, pull));
     return OperationFailure.throttled(

@@ -35,7 +35,7 @@ record EngineAddress(SocketAddress socket, String prefix) {
                 uri.getHost(), uri.getPort() < 0 ? PLAIN_PORT : uri.getPort()),
             uri.getRawPath().replaceFirst("/$", ""));
       }
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       throw unusable(host);
     }
     throw unusable(host);

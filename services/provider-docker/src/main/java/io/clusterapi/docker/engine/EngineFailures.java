@@ -66,7 +66,7 @@ public final class EngineFailures {
     String text = new String(body, StandardCharsets.UTF_8).strip();
     try {
       text = Mapper.json().readTree(body).path("message").asText(text);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A proxy before the engine answers with plain text.
     }
     return text.length() > LONGEST_MESSAGE ? text.substring(0, LONGEST_MESSAGE) + "..." : text;

@@ -110,7 +110,7 @@ public final class DevPoolController extends InfraPoolController<DevMachinePool,
     Optional<String> revision =
         request
             .map(PoolInstancesDesired::getLaunch)
-            .filter(launch -> refuseMounts(pool).isEmpty())
+            .filter(_ -> refuseMounts(pool).isEmpty())
             .map(launch -> PoolParts.revision(pool, launch));
     return Optional.of(
         new Group(

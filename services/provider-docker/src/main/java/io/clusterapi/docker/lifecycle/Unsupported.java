@@ -23,7 +23,7 @@ final class Unsupported {
             () ->
                 Optional.ofNullable(spec.backend.docker.preLoadImages)
                     .filter(images -> !images.isEmpty())
-                    .map(images -> Diagnosis.of("spec" + DevRefusals.PRELOADING)));
+                    .map(_ -> Diagnosis.of("spec" + DevRefusals.PRELOADING)));
   }
 
   private static Optional<Diagnosis> first(List<FieldError> refusals) {

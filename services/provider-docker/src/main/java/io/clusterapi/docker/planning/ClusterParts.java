@@ -39,7 +39,7 @@ public final class ClusterParts {
     }
     DesiredParts routed = parts.with(route(PartKinds.ROUTE, cluster, null));
     return findPublished(known)
-        .filter(port -> isHidden(known))
+        .filter(_ -> isHidden(known))
         .map(port -> routed.with(route(PartKinds.SECOND_ROUTE, cluster, port)))
         .orElse(routed);
   }

@@ -25,7 +25,7 @@ public record PoolMember(int number, Params.Container container, Parts parts) {
             (key, part) ->
                 byNumber
                     .computeIfAbsent(
-                        Integer.valueOf(PartKinds.instance(key)), number -> new TreeMap<>())
+                        Integer.valueOf(PartKinds.instance(key)), _ -> new TreeMap<>())
                     .put(key, part));
     return byNumber.entrySet().stream()
         .map(entry -> of(entry.getKey(), new Parts(entry.getValue())))
@@ -45,7 +45,7 @@ public record PoolMember(int number, Params.Container container, Parts parts) {
   private static <T> Optional<T> read(PartState part, Class<T> type) {
     try {
       return Optional.of(Mapper.json().readValue(part.parameters(), type));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       return Optional.empty();
     }
   }

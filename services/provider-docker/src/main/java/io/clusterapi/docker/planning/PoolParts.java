@@ -60,7 +60,7 @@ public final class PoolParts {
       parts.addAll(parts(member.number(), member.container(), own, member.isListed()));
     }
     if (mayStart && network.isPresent()) {
-      int number = all.isEmpty() ? 0 : all.get(all.size() - 1).number() + 1;
+      int number = all.isEmpty() ? 0 : all.getLast().number() + 1;
       for (int count = kept.size(); count < request.getCapacity(); count++, number++) {
         parts.addAll(parts(number, container(number, network.get()), secret, false));
       }

@@ -33,6 +33,6 @@ class EngineAddressTest {
       assertThat(EngineHost.find(environment, Path.of(socket)::equals))
           .isEqualTo("unix://" + socket);
     }
-    assertThat(EngineHost.find(environment, any -> true)).isEqualTo("unix:///var/run/docker.sock");
+    assertThat(EngineHost.find(environment, _ -> true)).isEqualTo("unix:///var/run/docker.sock");
   }
 }

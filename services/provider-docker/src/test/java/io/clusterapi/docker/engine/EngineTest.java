@@ -54,7 +54,7 @@ class EngineTest {
                 new BufferedReader(Channels.newReader(client, StandardCharsets.UTF_8))
                     .lines()
                     .takeWhile(line -> !line.isEmpty())
-                    .forEach(header -> {});
+                    .forEach(_ -> {});
                 return client.write(StandardCharsets.UTF_8.encode(answer));
               }
             });

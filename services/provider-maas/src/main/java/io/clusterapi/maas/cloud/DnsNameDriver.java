@@ -66,7 +66,7 @@ final class DnsNameDriver extends DescribedDriver {
             Form.of("fqdn", fqdn))
         .onFailure(DnsNameDriver::hasNoDomain)
         .recoverWithUni(
-            failure ->
+            _ ->
                 removes(attempt)
                     ? Uni.createFrom().item(JsonNodeFactory.instance.arrayNode())
                     : Uni.createFrom().failure(noDomain(fqdn)))
@@ -123,7 +123,7 @@ final class DnsNameDriver extends DescribedDriver {
             "Creating the DNS name " + fqdn,
             "dnsresourcerecords/",
             mark(fqdn, attempt))
-        .flatMap(made -> find(attempt))
+        .flatMap(_ -> find(attempt))
         .map(
             found ->
                 found.orElseThrow(
@@ -154,7 +154,7 @@ final class DnsNameDriver extends DescribedDriver {
                     attempt.account(),
                     "Deleting the DNS name of " + attempt.owner().name(),
                     "dnsresources/" + id + "/"))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   private Uni<JsonNode> requireOurs(PartTry attempt, String id) {

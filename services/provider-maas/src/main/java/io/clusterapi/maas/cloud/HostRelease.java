@@ -49,7 +49,7 @@ final class HostRelease {
               }
               absences.found(attempt.owner().mark());
               unlisted.found(attempt.owner().mark());
-              Uni<Void> done = giveBack(attempt, all.get(0));
+              Uni<Void> done = giveBack(attempt, all.getFirst());
               for (HostView further : all.subList(1, all.size())) {
                 done =
                     done.chain(() -> ownership.prove(attempt, further.id()))
@@ -111,7 +111,7 @@ final class HostRelease {
           "Machine %s was released, but MAAS still shows it as %s"
               .formatted(left.id(), left.state()));
     }
-    return giveBack(attempt, left).map(done -> PartOutcome.going(left.id()));
+    return giveBack(attempt, left).map(_ -> PartOutcome.going(left.id()));
   }
 
   private static OperationFailure lookingAgain(String found) {

@@ -148,7 +148,7 @@ final class ImageCatalog {
     Map<String, List<String>> ids = new TreeMap<>();
     for (JsonNode resource : all) {
       if (wanted.test(Image.parse(resource.path("name").asText()))) {
-        ids.computeIfAbsent(MaasCheck.architectureOf(resource), key -> new ArrayList<>())
+        ids.computeIfAbsent(MaasCheck.architectureOf(resource), _ -> new ArrayList<>())
             .add(resource.path("id").asText());
       }
     }

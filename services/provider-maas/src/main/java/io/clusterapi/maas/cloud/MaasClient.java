@@ -166,7 +166,7 @@ public final class MaasClient implements AutoCloseable {
     }
     try {
       return Mapper.json().readTree(answer.body().getBytes());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The parser quotes its input, which may contain user data.
       throw MaasFailures.exception(
           Category.UNKNOWN_OUTCOME, "", action + ": the response from MAAS is not JSON");

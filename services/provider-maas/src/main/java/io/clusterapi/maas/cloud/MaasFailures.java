@@ -145,7 +145,7 @@ final class MaasFailures {
       return header == null
           ? Optional.empty()
           : Optional.of(Duration.ofSeconds(Long.parseLong(header.trim())));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return Optional.empty();
     }
   }

@@ -55,7 +55,7 @@ final class NodeDriver implements PartDriver {
             attempt.parameters(Params.Node.class).cluster(),
             names(attempt),
             providerId)
-        .map(done -> PartOutcome.ready(id, Map.of()));
+        .map(_ -> PartOutcome.ready(id, Map.of()));
   }
 
   // The Node's name is the host's in lower case, as kubeadm writes it, while MAAS keeps the user's

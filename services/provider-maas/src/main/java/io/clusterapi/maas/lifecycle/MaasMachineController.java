@@ -245,7 +245,7 @@ public final class MaasMachineController
     plan.parts()
         .part(PartKinds.KEY_MACHINE)
         .filter(part -> part.phase() == PartPhase.TERMINATING)
-        .ifPresent(part -> status.machineState = "Releasing");
+        .ifPresent(_ -> status.machineState = "Releasing");
     status.conditions =
         new MaasConditions(status.conditions, object, snapshot.now())
             .isFalse(

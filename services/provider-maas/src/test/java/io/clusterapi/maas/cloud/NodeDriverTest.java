@@ -22,7 +22,7 @@ class NodeDriverTest {
   private final List<String> looked = new ArrayList<>();
   private final NodeDriver driver =
       new NodeDriver(
-          (namespace, cluster, names, providerId) -> {
+          (_, _, names, providerId) -> {
             looked.addAll(names);
             looked.add(providerId);
             return Uni.createFrom().voidItem();

@@ -153,7 +153,7 @@ class RecordedAnswersTest {
             Map.of(),
             0);
 
-    Sighting seen = await(machines.observe(ACCOUNT, List.of(part))).get(0);
+    Sighting seen = await(machines.observe(ACCOUNT, List.of(part))).getFirst();
 
     assertThat(seen.presence()).isEqualTo(presence);
     assertThat(seen.message() + seen.attributes()).contains(words);
@@ -195,7 +195,7 @@ class RecordedAnswersTest {
     await(
         new DnsNameDriver(client)
             .configure(
-                attempt(DnsNameDriver.owners(name.json()).get(0), PartRequest.Verb.UPDATE, wanted),
+                attempt(DnsNameDriver.owners(name.json()).getFirst(), PartRequest.Verb.UPDATE, wanted),
                 "3"));
   }
 

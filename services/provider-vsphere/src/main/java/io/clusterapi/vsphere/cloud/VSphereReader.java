@@ -113,7 +113,7 @@ public final class VSphereReader implements CloudReader {
       Account account, ManagedObject source, List<String> lacking) {
     return calls
         .properties(account, List.of(source), List.of(IS_TEMPLATE))
-        .map(found -> found.get(0).text(IS_TEMPLATE).equals("true") ? CLONE : DEPLOY)
+        .map(found -> found.getFirst().text(IS_TEMPLATE).equals("true") ? CLONE : DEPLOY)
         .map(needless -> lacking.stream().filter(one -> !one.equals(needless)).toList());
   }
 
@@ -137,7 +137,7 @@ public final class VSphereReader implements CloudReader {
   private Uni<ManagedObject> resolve(Account account, VSphereCheck.Resolve wanted) {
     return resolved.computeIfAbsent(
         List.of(account, wanted),
-        key ->
+        _ ->
             inventory
                 .datacenter(account, wanted.placement().datacenter())
                 .flatMap(center -> resolve(account, center, wanted))

@@ -125,7 +125,7 @@ final class AddressClaims {
     for (Wanted one : wanted(placed)) {
       address(one)
           .ifPresent(
-              got -> byDevice.computeIfAbsent(one.device(), device -> new ArrayList<>()).add(got));
+              got -> byDevice.computeIfAbsent(one.device(), _ -> new ArrayList<>()).add(got));
     }
     return new PoolAddresses(byDevice);
   }

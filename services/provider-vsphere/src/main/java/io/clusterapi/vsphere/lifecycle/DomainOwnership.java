@@ -68,7 +68,7 @@ public final class DomainOwnership implements ClusterPlanner {
                   SharedReason.LastZoneGone,
                   "VSphereDeploymentZone %s was the last zone that used this failure domain, so the"
                       + " failure domain is no longer needed",
-                  before.get(before.size() - 1).getName())));
+                  before.getLast().getName())));
     }
     VSphereFailureDomain next = Mapper.copy(domain, VSphereFailureDomain.class);
     next.getMetadata().setOwnerReferences(after);

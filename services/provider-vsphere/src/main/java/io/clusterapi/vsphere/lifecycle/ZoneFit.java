@@ -53,7 +53,7 @@ record ZoneFit(VSphereMachineSpec spec, HostContext<VSphereCluster> context) {
     return DeploymentZones.find(context.clusterParts(), zone())
         .map(part -> latest(part, DeploymentZones.HOSTS, snapshot))
         .filter(hosts -> !hosts.isEmpty() && !List.of(hosts.split(",")).contains(host))
-        .map(hosts -> HostPlacement.describe(context.request(), place));
+        .map(_ -> HostPlacement.describe(context.request(), place));
   }
 
   /** The cluster's parts get a sighting only after the round in which the machine hears of it. */

@@ -140,7 +140,7 @@ public final class VSphereCheck implements CheckRules {
   @Override
   public List<Probe<?>> probes(Sketch cluster, List<Sketch> machines, NeededRights needed) {
     List<Probe<?>> probes = new ArrayList<>();
-    Set<String> privileges = ProviderPolicy.actions(needed.apply(feature -> true));
+    Set<String> privileges = ProviderPolicy.actions(needed.apply(_ -> true));
     for (Sketch sketch : machines) {
       Site site = sketch.site();
       for (Params.Machine machine : sketch.all(PartKinds.MACHINE, Params.Machine.class).toList()) {
@@ -204,7 +204,7 @@ public final class VSphereCheck implements CheckRules {
         question,
         site.account(),
         new Login(),
-        any ->
+        _ ->
             addon.hasDomain()
                 ? question.passed("The CSI driver's user name includes a domain")
                 : question.failed(

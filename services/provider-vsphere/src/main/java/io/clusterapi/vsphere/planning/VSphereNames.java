@@ -19,7 +19,7 @@ public final class VSphereNames {
   public static String instanceUuid(String uid) {
     try {
       return UUID.fromString(uid).toString();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return UUID.nameUUIDFromBytes(uid.getBytes(StandardCharsets.UTF_8)).toString();
     }
   }

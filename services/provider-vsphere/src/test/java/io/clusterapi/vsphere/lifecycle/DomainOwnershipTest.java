@@ -42,9 +42,9 @@ class DomainOwnershipTest {
 
   private static List<String> owners(List<Effect> effects) {
     assertThat(effects).hasSize(1).first().isInstanceOf(Effect.Update.class);
-    var next = ((Effect.Update) effects.get(0)).resource();
+    var next = ((Effect.Update) effects.getFirst()).resource();
     List<VSphereFailureDomain> stored = List.of((VSphereFailureDomain) next);
-    return stored.get(0).getMetadata().getOwnerReferences().stream()
+    return stored.getFirst().getMetadata().getOwnerReferences().stream()
         .map(OwnerReference::getName)
         .toList();
   }

@@ -75,8 +75,8 @@ class DeploymentZonesTest {
   void networksAreAssignedToDevicesInOrderAndKeepTheirSettings() {
     domain.getSpec().topology.networks = List.of("a");
     assertThat(networks(placed())).containsExactly("a", "second");
-    assertThat(placed().network.devices.get(0).mtu).isEqualTo(9000L);
-    assertThat(placed().network.devices.get(0).dhcp4).isTrue();
+    assertThat(placed().network.devices.getFirst().mtu).isEqualTo(9000L);
+    assertThat(placed().network.devices.getFirst().dhcp4).isTrue();
   }
 
   @Test
@@ -97,7 +97,7 @@ class DeploymentZonesTest {
     configuration.dhcp6Overrides = new VSphereNetworkSpec.DHCPOverrides();
     configuration.dhcp6Overrides.routeMetric = 7;
     domain.getSpec().topology.networkConfigurations = List.of(configuration);
-    var device = placed().network.devices.get(0);
+    var device = placed().network.devices.getFirst();
     assertThat(device.networkName).isEqualTo("a");
     assertThat(device.dhcp4).isFalse();
     assertThat(device.dhcp6).isTrue();

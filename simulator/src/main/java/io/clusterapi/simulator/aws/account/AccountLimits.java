@@ -30,7 +30,7 @@ public record AccountLimits(Quotas quotas, Faults faults) {
   public void addTo(Actions ec2, Actions iam, Actions serviceQuotas, Actions freeTier) {
     freeTier.read("GetAccountPlanState", this::plan);
     serviceQuotas.read("GetServiceQuota", this::quota);
-    ec2.read("DescribeAccountAttributes", call -> attributes());
+    ec2.read("DescribeAccountAttributes", _ -> attributes());
     iam.read("SimulatePrincipalPolicy", this::simulate);
   }
 

@@ -59,7 +59,7 @@ public final class IamRoles {
     }
     try {
       JSON.readTree(call.parameters().require("AssumeRolePolicyDocument"));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw new AwsError("MalformedPolicyDocument", "The trust policy is no JSON");
     }
     String arn = Iam.roleArn(call.account(), name);

@@ -104,13 +104,13 @@ public final class ClassicLoadBalancers {
       throw new AwsError("InvalidScheme", "Scheme '" + scheme + "' is not valid");
     }
     List<Resource> subnets = subnets(call, parameters.list("Subnets"));
-    String vpc = subnets.get(0).text("vpcId");
+    String vpc = subnets.getFirst().text("vpcId");
     if (scheme.equals("internet-facing") && InternetGateways.attachedTo(call, vpc).isEmpty()) {
       throw new AwsError("InvalidSubnet", "VPC " + vpc + " has no internet gateway");
     }
     List<Resource> groups =
         NetworkInterfaces.groupsOrDefault(
-            call, subnets.get(0), known(call, parameters.list("SecurityGroups")));
+            call, subnets.getFirst(), known(call, parameters.list("SecurityGroups")));
     Map<String, String> tags = Tags.read(parameters.groups("Tags"), "ValidationError");
     ObjectNode shown =
         object(
@@ -315,7 +315,7 @@ public final class ClassicLoadBalancers {
 
   /** Load balancers drop terminated instances by themselves. */
   static void forgetInstance(Call call, String id) {
-    for (Resource balancer : call.mentioning(ResourceType.CLASSIC_LOAD_BALANCER, id, one -> true)) {
+    for (Resource balancer : call.mentioning(ResourceType.CLASSIC_LOAD_BALANCER, id, _ -> true)) {
       if (instances(balancer).contains(id)) {
         ArrayNode left = array();
         Documents.items(balancer.shown().path("Instances"))

@@ -108,7 +108,7 @@ public final class Listeners {
     if (actions.size() != 1) {
       throw AwsError.validation("Exactly one default action must be specified");
     }
-    Parameters action = actions.get(0);
+    Parameters action = actions.getFirst();
     if (!action.require("Type").equals("forward")) {
       throw new AwsError(
           "InvalidLoadBalancerAction",

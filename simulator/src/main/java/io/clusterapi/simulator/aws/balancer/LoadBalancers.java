@@ -102,7 +102,7 @@ public final class LoadBalancers {
       throw new AwsError("InvalidScheme", "Scheme '" + scheme + "' is not valid");
     }
     List<Resource> subnets = subnets(call, type);
-    String vpc = subnets.get(0).text("vpcId");
+    String vpc = subnets.getFirst().text("vpcId");
     if (scheme.equals("internet-facing") && InternetGateways.attachedTo(call, vpc).isEmpty()) {
       throw new AwsError("InvalidSubnet", "VPC " + vpc + " has no internet gateway");
     }
@@ -110,7 +110,7 @@ public final class LoadBalancers {
         && subnets.stream().anyMatch(subnet -> Ipv6Blocks.of(subnet).isEmpty())) {
       throw AwsError.validation("You must specify subnets with an associated IPv6 CIDR block.");
     }
-    List<Resource> groups = groups(call, subnets.get(0), parameters.list("SecurityGroups"), type);
+    List<Resource> groups = groups(call, subnets.getFirst(), parameters.list("SecurityGroups"), type);
     Map<String, String> tags = Tags.read(parameters.groups("Tags"), "ValidationError");
     String hash = Ids.hex(16);
     String prefix = type.equals("network") ? "net" : "app";
@@ -220,7 +220,7 @@ public final class LoadBalancers {
             "InvalidConfigurationRequest",
             "A load balancer cannot be attached to multiple subnets in the same Availability Zone");
       }
-      if (!subnet.text("vpcId").equals(subnets.get(0).text("vpcId"))) {
+      if (!subnet.text("vpcId").equals(subnets.getFirst().text("vpcId"))) {
         throw new AwsError(
             "InvalidConfigurationRequest", "All subnets must belong to the same VPC");
       }
@@ -326,7 +326,7 @@ public final class LoadBalancers {
   private ObjectNode setSubnets(Call call) {
     Resource balancer = call.named(ResourceType.LOAD_BALANCER, "LoadBalancerArn");
     List<Resource> subnets = subnets(call, balancer.text("Type"));
-    if (!subnets.get(0).text("vpcId").equals(balancer.text("VpcId"))) {
+    if (!subnets.getFirst().text("vpcId").equals(balancer.text("VpcId"))) {
       throw new AwsError(
           "InvalidSubnet", "The subnets do not belong to VPC " + balancer.text("VpcId"));
     }

@@ -26,7 +26,7 @@ public record Describing(
     implements Function<Call, ObjectNode> {
 
   public static Describing of(ResourceType type, String ids, String set, Filters filters) {
-    return new Describing(type, ids, set, filters, (call, resource) -> resource.shown());
+    return new Describing(type, ids, set, filters, (_, resource) -> resource.shown());
   }
 
   @Override

@@ -39,7 +39,7 @@ public final class Filters {
 
   /** What {@link #apply} can leave over of all resources of a type, and often little more. */
   Collection<Resource> candidates(Call call, ResourceType type) {
-    return call.mentioningAny(type, rarest(call, type), resource -> true);
+    return call.mentioningAny(type, rarest(call, type), _ -> true);
   }
 
   /**

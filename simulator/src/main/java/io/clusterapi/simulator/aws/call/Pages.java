@@ -58,7 +58,7 @@ public record Pages(List<Resource> resources, Optional<String> next) {
     try {
       byte[] text = Base64.getDecoder().decode(token);
       return Long.parseLong(new String(text, StandardCharsets.UTF_8));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw AwsError.invalid("Unable to parse pagination token");
     }
   }

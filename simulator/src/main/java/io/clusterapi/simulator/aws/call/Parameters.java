@@ -35,7 +35,7 @@ public final class Parameters {
   private static String decode(String text) {
     try {
       return URLDecoder.decode(text, StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new AwsError("MalformedQueryString", "The query string is not validly encoded");
     }
   }
@@ -87,7 +87,7 @@ public final class Parameters {
             value -> {
               try {
                 return Integer.valueOf(value);
-              } catch (NumberFormatException e) {
+              } catch (NumberFormatException _) {
                 throw AwsError.invalid(
                     "Value (" + value + ") for parameter " + name + " is not an integer");
               }

@@ -33,7 +33,7 @@ public final class EksAccessEntries {
         .write("UpdateAccessEntry", this::update)
         .write("DeleteAccessEntry", this::delete)
         .write("AssociateAccessPolicy", this::associate)
-        .write("DisassociateAccessPolicy", call -> editPolicies(call, policies -> {}))
+        .write("DisassociateAccessPolicy", call -> editPolicies(call, _ -> {}))
         .read(
             "ListAssociatedAccessPolicies",
             call ->

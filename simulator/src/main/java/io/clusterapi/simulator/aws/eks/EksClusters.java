@@ -187,7 +187,7 @@ public final class EksClusters {
     String version =
         request
             .path("version")
-            .asText(Inventory.EKS_VERSIONS.get(Inventory.EKS_VERSIONS.size() - 1));
+            .asText(Inventory.EKS_VERSIONS.getLast());
     if (!Inventory.EKS_VERSIONS.contains(version)) {
       throw EksProtocol.invalid("unsupported Kubernetes version " + version);
     }
@@ -204,7 +204,7 @@ public final class EksClusters {
         "Maximum number of clusters exceeded.");
     boolean ipv6 = request.at("/kubernetesNetworkConfig/ipFamily").asText().equals("ipv6");
     List<Resource> subnets = readSubnets(call, ipv6);
-    String vpc = subnets.get(0).text("vpcId");
+    String vpc = subnets.getFirst().text("vpcId");
     Resource group =
         SecurityGroups.createPart(
             call,
@@ -234,7 +234,7 @@ public final class EksClusters {
             : request
                 .at("/kubernetesNetworkConfig/serviceIpv4Cidr")
                 .asText(
-                    subnets.get(0).text("cidrBlock").startsWith("10.")
+                    subnets.getFirst().text("cidrBlock").startsWith("10.")
                         ? "172.20.0.0/16"
                         : "10.100.0.0/16");
     ObjectNode shown =

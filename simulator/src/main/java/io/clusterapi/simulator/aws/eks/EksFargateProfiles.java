@@ -82,7 +82,7 @@ public final class EksFargateProfiles {
         .isEmpty()) {
       throw EksProtocol.invalid("Subnet " + subnet + " must belong to the VPC of the cluster");
     }
-    if (call.mentioning(ResourceType.ROUTE_TABLE, subnet, table -> true).stream()
+    if (call.mentioning(ResourceType.ROUTE_TABLE, subnet, _ -> true).stream()
         .flatMap(table -> items(table.shown().path("routeSet")))
         .anyMatch(route -> route.path("gatewayId").asText().startsWith("igw-"))) {
       throw EksProtocol.invalid(

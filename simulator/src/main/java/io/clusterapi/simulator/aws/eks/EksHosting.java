@@ -157,7 +157,7 @@ public final class EksHosting {
               && caller.service().equals("sts")
               && Duration.between(signed, now).abs().compareTo(TOKEN_LIFE) < 0;
       return valid ? Optional.of(SecurityTokens.resolve(view, caller, now)) : Optional.empty();
-    } catch (IllegalArgumentException | DateTimeException | AwsError invalid) {
+    } catch (IllegalArgumentException | DateTimeException | AwsError _) {
       return Optional.empty();
     }
   }
@@ -251,7 +251,7 @@ public final class EksHosting {
               entry ->
                   new HostedCluster.Identity(
                       entry.path("username").asText(), readTexts(entry.path("groups"))));
-    } catch (IOException malformed) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -75,7 +75,7 @@ public final class EksSettings {
     if (given.size() != 1) {
       throw EksProtocol.invalid("Only one type of update can be allowed.");
     }
-    String field = given.get(0);
+    String field = given.getFirst();
     JsonNode before = cluster.path(field);
     JsonNode after =
         switch (field) {

@@ -86,7 +86,7 @@ final class InstanceBoot implements BootSource {
     int chunks;
     try {
       chunks = Integer.parseInt(require(settings, "CHUNKS"));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw new BootFailure("boot hook: CHUNKS is not a number: " + settings.get("CHUNKS"));
     }
     if (!instance.shown().has("iamInstanceProfile")) {

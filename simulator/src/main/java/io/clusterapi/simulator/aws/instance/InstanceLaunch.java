@@ -57,7 +57,7 @@ public final class InstanceLaunch {
       List<Resource> instances =
           made.get().stream().flatMap(id -> call.find(ResourceType.INSTANCE, id).stream()).toList();
       if (instances.isEmpty()) {
-        throw ResourceType.INSTANCE.notFound(made.get().get(0));
+        throw ResourceType.INSTANCE.notFound(made.get().getFirst());
       }
       return new Launched(instances, false);
     }
@@ -160,7 +160,7 @@ public final class InstanceLaunch {
       if (Base64.getDecoder().decode(text).length > USER_DATA_LIMIT) {
         throw AwsError.invalid("User data is limited to 16384 bytes");
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw AwsError.invalid("Invalid BASE64 encoding of user data.");
     }
     return text;
@@ -182,7 +182,7 @@ public final class InstanceLaunch {
     }
     String id = Ids.next("i-");
     List<Resource> interfaces = interfaces(call, id);
-    Resource primary = interfaces.get(0);
+    Resource primary = interfaces.getFirst();
     Resource subnet = call.require(ResourceType.SUBNET, primary.text("subnetId"));
     List<Resource> volumes =
         Volumes.create(call, id, subnet.text("availabilityZone"), image.rootDevice());

@@ -38,7 +38,7 @@ public final class InstanceStates {
   private final AwsMachines machines;
   private final BiConsumer<Call, String> onTerminated;
 
-  private BiConsumer<Call, Resource> listener = (call, instance) -> {};
+  private BiConsumer<Call, Resource> listener = (_, _) -> {};
 
   public InstanceStates(
       Later later,

@@ -89,7 +89,7 @@ public final class Instances {
     if (launched.fresh()) {
       launched.instances().forEach(instance -> states.begin(call, instance));
     }
-    ObjectNode reservation = reservation(call, launched.instances().get(0));
+    ObjectNode reservation = reservation(call, launched.instances().getFirst());
     launched
         .instances()
         .forEach(
@@ -122,7 +122,7 @@ public final class Instances {
     for (Resource instance : page.resources()) {
       ObjectNode reservation =
           reservations.computeIfAbsent(
-              instance.secret("reservation"), id -> reservation(call, instance));
+              instance.secret("reservation"), _ -> reservation(call, instance));
       Documents.list(reservation, "instancesSet").add(InstanceLaunch.document(call, instance));
     }
     ObjectNode answer = object("reservationSet", array());

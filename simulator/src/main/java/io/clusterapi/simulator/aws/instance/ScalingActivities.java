@@ -194,7 +194,7 @@ public final class ScalingActivities {
         parameters.containsKey("NetworkInterface.1.DeviceIndex") ? "NetworkInterface.1." : "";
     parameters.putAll(Map.of("MinCount", "1", "MaxCount", "1", first + "SubnetId", emptiest));
     Resource instance =
-        launch.launch(call.toEc2("RunInstances", new Parameters(parameters))).instances().get(0);
+        launch.launch(call.toEc2("RunInstances", new Parameters(parameters))).instances().getFirst();
     call.transaction()
         .put(
             instance

@@ -272,7 +272,7 @@ public final class Addresses {
 
   /** True when something in the network has a public address, which keeps its gateway attached. */
   static boolean mappedIn(Call call, String vpc) {
-    return call.mentioning(ResourceType.NETWORK_INTERFACE, vpc, one -> true).stream()
+    return call.mentioning(ResourceType.NETWORK_INTERFACE, vpc, _ -> true).stream()
         .anyMatch(one -> one.text("vpcId").equals(vpc) && one.shown().has("association"));
   }
 

@@ -47,7 +47,7 @@ public final class EgressGateways {
     String fingerprint = call.parameters().canonical("ClientToken", "DryRun");
     Optional<List<String>> made = tokens.find(call, token, fingerprint);
     if (made.isPresent()) {
-      return object("egressOnlyInternetGateway", call.require(TYPE, made.get().get(0)).shown());
+      return object("egressOnlyInternetGateway", call.require(TYPE, made.get().getFirst()).shown());
     }
     Resource vpc = call.named(ResourceType.VPC, "VpcId");
     if (!attachedTo(call, vpc.id()).isEmpty()) {

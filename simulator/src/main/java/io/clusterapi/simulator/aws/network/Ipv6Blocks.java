@@ -50,7 +50,7 @@ public final class Ipv6Blocks {
     if (!inside || !block.endsWith("/64")) {
       throw new AwsError("InvalidSubnet.Range", "The IPv6 CIDR '" + block + "' is invalid.");
     }
-    if (call.mentioning(ResourceType.SUBNET, vpc.id(), one -> true).stream()
+    if (call.mentioning(ResourceType.SUBNET, vpc.id(), _ -> true).stream()
         .flatMap(subnet -> of(subnet).stream())
         .anyMatch(other -> require(other, "").equals(base))) {
       throw new AwsError(
@@ -89,7 +89,7 @@ public final class Ipv6Blocks {
     try {
       // In brackets it is a literal: no name is looked up.
       return new BigInteger(1, InetAddress.getByName("[" + form.group(1) + "]").getAddress());
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       throw refusal;
     }
   }

@@ -63,7 +63,7 @@ public final class NatGateways {
     String fingerprint = call.parameters().canonical("ClientToken", "DryRun");
     Optional<List<String>> made = tokens.find(call, token, fingerprint);
     if (made.isPresent()) {
-      Resource before = call.require(ResourceType.NAT_GATEWAY, made.get().get(0));
+      Resource before = call.require(ResourceType.NAT_GATEWAY, made.get().getFirst());
       return object("natGateway", before.shown(), "clientToken", token);
     }
     Resource subnet = call.named(ResourceType.SUBNET, "SubnetId");

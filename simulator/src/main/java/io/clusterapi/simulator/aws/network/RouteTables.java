@@ -123,7 +123,7 @@ public final class RouteTables {
     String fingerprint = call.parameters().canonical("ClientToken", "DryRun");
     Optional<List<String>> made = tokens.find(call, token, fingerprint);
     if (made.isPresent()) {
-      Resource before = call.require(ResourceType.ROUTE_TABLE, made.get().get(0));
+      Resource before = call.require(ResourceType.ROUTE_TABLE, made.get().getFirst());
       return object("routeTable", before.shown(), "clientToken", token);
     }
     Resource vpc = call.named(ResourceType.VPC, "VpcId");
@@ -295,7 +295,7 @@ public final class RouteTables {
 
   /** Marks the routes through a gateway that is no longer there. */
   static void blackhole(Call call, String gateway) {
-    for (Resource table : call.mentioning(ResourceType.ROUTE_TABLE, gateway, one -> true)) {
+    for (Resource table : call.mentioning(ResourceType.ROUTE_TABLE, gateway, _ -> true)) {
       JsonNode routes = table.shown().path("routeSet");
       if (Documents.anyWhere(routes, "gatewayId", gateway)
           || Documents.anyWhere(routes, "natGatewayId", gateway)
@@ -332,7 +332,7 @@ public final class RouteTables {
               + subnet.id()
               + " belong to different networks");
     }
-    for (Resource other : call.mentioning(ResourceType.ROUTE_TABLE, subnet.id(), one -> true)) {
+    for (Resource other : call.mentioning(ResourceType.ROUTE_TABLE, subnet.id(), _ -> true)) {
       for (JsonNode association : other.shown().path("associationSet")) {
         if (association.path("subnetId").asText().equals(subnet.id())) {
           if (other.id().equals(table.id())) {
@@ -389,7 +389,7 @@ public final class RouteTables {
   }
 
   private static String remove(Call call, String association) {
-    for (Resource table : call.mentioning(ResourceType.ROUTE_TABLE, association, each -> true)) {
+    for (Resource table : call.mentioning(ResourceType.ROUTE_TABLE, association, _ -> true)) {
       for (JsonNode one : table.shown().path("associationSet")) {
         if (one.path("routeTableAssociationId").asText().equals(association)) {
           if (one.path("main").asBoolean()) {
@@ -414,7 +414,7 @@ public final class RouteTables {
 
   /** A subnet that goes takes its association with it. */
   static void forgetSubnet(Call call, String subnet) {
-    for (Resource table : call.mentioning(ResourceType.ROUTE_TABLE, subnet, one -> true)) {
+    for (Resource table : call.mentioning(ResourceType.ROUTE_TABLE, subnet, _ -> true)) {
       if (Documents.anyWhere(table.shown().path("associationSet"), "subnetId", subnet)) {
         call.transaction()
             .put(

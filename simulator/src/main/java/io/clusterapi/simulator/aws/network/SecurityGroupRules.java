@@ -90,7 +90,7 @@ public final class SecurityGroupRules {
       ObjectNode permission =
           gathered.computeIfAbsent(
               key,
-              k -> {
+              _ -> {
                 ObjectNode made = object("ipProtocol", protocol);
                 if (WITH_PORTS.contains(protocol)) {
                   made.set("fromPort", rule.path("fromPort"));
@@ -304,7 +304,7 @@ public final class SecurityGroupRules {
             .mentioningAny(
                 ResourceType.SECURITY_GROUP,
                 ids.isEmpty() ? Filters.rarest(call, ResourceType.SECURITY_GROUP) : ids,
-                group -> true)
+                _ -> true)
             .stream()
             .flatMap(group -> Documents.items(group.hidden().path("rules")))
             .filter(

@@ -143,7 +143,7 @@ public final class SecurityGroups {
     if (description.length() > 255) {
       throw AwsError.invalid("Value for parameter GroupDescription exceeds 255 characters");
     }
-    for (Resource other : call.mentioning(ResourceType.SECURITY_GROUP, vpc.id(), one -> true)) {
+    for (Resource other : call.mentioning(ResourceType.SECURITY_GROUP, vpc.id(), _ -> true)) {
       if (other.text("vpcId").equals(vpc.id()) && other.text("groupName").equals(name)) {
         throw new AwsError(
             "InvalidGroup.Duplicate",
@@ -192,10 +192,10 @@ public final class SecurityGroups {
               + "\" name: \"default\" cannot be deleted by a user");
     }
     boolean worn =
-        call.mentioning(ResourceType.NETWORK_INTERFACE, group.id(), one -> true).stream()
+        call.mentioning(ResourceType.NETWORK_INTERFACE, group.id(), _ -> true).stream()
             .anyMatch(one -> NetworkInterfaces.wears(one, group.id()));
     boolean referenced =
-        call.mentioning(ResourceType.SECURITY_GROUP, group.id(), one -> true).stream()
+        call.mentioning(ResourceType.SECURITY_GROUP, group.id(), _ -> true).stream()
             .filter(other -> !other.id().equals(group.id()))
             .flatMap(other -> Documents.items(other.hidden().path("rules")))
             .anyMatch(

@@ -70,7 +70,7 @@ public final class Subnets {
     String zone =
         call.parameters()
             .find("AvailabilityZone")
-            .orElseGet(() -> Inventory.zones(call.region()).get(0));
+            .orElseGet(() -> Inventory.zones(call.region()).getFirst());
     if (!Inventory.zones(call.region()).contains(zone)) {
       throw AwsError.invalid(
           "Value ("
@@ -80,7 +80,7 @@ public final class Subnets {
               + String.join(", ", Inventory.zones(call.region()))
               + ".");
     }
-    for (Resource other : call.mentioning(ResourceType.SUBNET, vpc.id(), one -> true)) {
+    for (Resource other : call.mentioning(ResourceType.SUBNET, vpc.id(), _ -> true)) {
       if (other.text("vpcId").equals(vpc.id())) {
         if (Cidr.parse(other.text("cidrBlock")).orElseThrow().overlaps(cidr)) {
           throw new AwsError(
@@ -188,7 +188,7 @@ public final class Subnets {
   private ObjectNode delete(Call call) {
     Resource subnet = call.named(ResourceType.SUBNET, "SubnetId");
     boolean natGateway =
-        call.mentioning(ResourceType.NAT_GATEWAY, subnet.id(), one -> true).stream()
+        call.mentioning(ResourceType.NAT_GATEWAY, subnet.id(), _ -> true).stream()
             .anyMatch(one -> one.text("subnetId").equals(subnet.id()) && NatGateways.isThere(one));
     if (natGateway || NetworkInterfaces.inSubnet(call, subnet.id()).findAny().isPresent()) {
       throw AwsError.dependency(

@@ -94,7 +94,7 @@ public final class Buckets {
     JsonNode policy;
     try {
       policy = JSON.readTree(input(call, "Body"));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw new AwsError("MalformedPolicy", "Policies must be valid JSON");
     }
     if (!policy.has("Statement")) {

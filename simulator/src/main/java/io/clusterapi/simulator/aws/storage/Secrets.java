@@ -176,7 +176,7 @@ public final class Secrets {
           binary.isMissingNode()
               ? string.asText("").length()
               : Base64.getDecoder().decode(binary.asText()).length;
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new AwsError("SerializationException", "SecretBinary is not valid base64");
     }
     if (size > LIMIT) {

@@ -59,7 +59,7 @@ final class AgentPools {
           others.size() < Fields.of(cluster).path("maxAgentPools").asInt(),
           "MaxAgentPoolCountReached",
           "The cluster cannot have more pools.");
-      JsonNode first = Fields.of(others.get(0));
+      JsonNode first = Fields.of(others.getFirst());
       Fields.fill(pool, object("vnetSubnetID", first.get("vnetSubnetID")));
       require(
           pool.has("vnetSubnetID") == first.has("vnetSubnetID"),

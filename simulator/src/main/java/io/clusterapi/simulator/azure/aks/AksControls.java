@@ -47,7 +47,7 @@ public final class AksControls implements CloudApi {
   public void autoscale(String cluster, String pool, int count) {
     write(
         cluster,
-        (call, found) -> {
+        (call, _) -> {
           ArmId id = call.id().child("agentPools", pool);
           Resource before = call.find(id).orElseThrow(() -> Refusals.notFound(id));
           JsonNode limits = Fields.of(before);
@@ -114,7 +114,7 @@ public final class AksControls implements CloudApi {
             throw new ArmError(
                 404, "NotFound", found.size() + " AKS clusters are named " + name + ".");
           }
-          act.accept(ArmCall.on(found.get(0), transaction), found.get(0));
+          act.accept(ArmCall.on(found.getFirst(), transaction), found.getFirst());
           return null;
         });
   }
@@ -135,7 +135,7 @@ public final class AksControls implements CloudApi {
           request.path().substring(PATH.length()),
           Json.read(request.body().getBytes(StandardCharsets.UTF_8), false));
       return text(200, "ok");
-    } catch (IOException malformed) {
+    } catch (IOException _) {
       return text(400, USAGE);
     } catch (ArmError refusal) {
       return text(refusal.status(), refusal.getMessage());

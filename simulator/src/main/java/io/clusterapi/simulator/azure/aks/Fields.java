@@ -112,7 +112,7 @@ final class Fields {
     if (parent.has(field)) {
       try {
         ((ObjectNode) parent).put(field, Instant.parse(parent.get(field).asText()).toString());
-      } catch (DateTimeException malformed) {
+      } catch (DateTimeException _) {
         requireParameter(false, field);
       }
     }

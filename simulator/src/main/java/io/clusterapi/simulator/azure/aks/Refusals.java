@@ -44,6 +44,6 @@ final class Refusals {
     return ArmError.flat(
         404,
         "NotFound",
-        "Could not find %s in cluster %s.".formatted(id.name(), id.names().get(0)));
+        "Could not find %s in cluster %s.".formatted(id.name(), id.names().getFirst()));
   }
 }

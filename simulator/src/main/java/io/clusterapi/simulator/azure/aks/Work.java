@@ -176,7 +176,7 @@ final class Work {
           object("code", "OperationPreempted", "message", "A deletion has ended this operation."));
       return;
     }
-    String failure = failures.remove(call.id().names().get(0));
+    String failure = failures.remove(call.id().names().getFirst());
     if (failure != null) {
       throw ArmError.invalid(failure, "An injected fault ended this operation.");
     }

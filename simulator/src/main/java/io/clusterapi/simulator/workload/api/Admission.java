@@ -241,7 +241,7 @@ public final class Admission {
     for (var entry : object.path("data").properties()) {
       try {
         Base64.getMimeDecoder().decode(entry.getValue().asText());
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw ApiException.invalid(
             type,
             object.path("metadata").path("name").asText(),

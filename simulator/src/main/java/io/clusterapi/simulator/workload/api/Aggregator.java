@@ -77,9 +77,9 @@ final class Aggregator implements AutoCloseable {
         .onSuccess(
             call -> {
               request.headers().forEach(header -> pass(header, call, upgrade));
-              request.response().closeHandler(closed -> call.reset());
+              request.response().closeHandler(_ -> call.reset());
               // A connection that ends early fails the answer; the client sees that.
-              call.exceptionHandler(ended -> {});
+              call.exceptionHandler(_ -> {});
               boolean empty = request.method().equals(HttpMethod.GET);
               (upgrade ? call.connect() : empty ? call.send() : call.send(request))
                   .onSuccess(answer -> answer(request, answer, upgrade))
@@ -117,14 +117,14 @@ final class Aggregator implements AutoCloseable {
                 client.pipeTo(server);
                 server.resume();
               })
-          .onFailure(gone -> server.close());
+          .onFailure(_ -> server.close());
       return;
     }
     request.response().setStatusCode(answer.statusCode());
     if (!answer.headers().contains("Content-Length")) {
       request.response().setChunked(true);
     }
-    answer.pipeTo(request.response()).onFailure(cut -> request.response().reset());
+    answer.pipeTo(request.response()).onFailure(_ -> request.response().reset());
   }
 
   private static void unavailable(HttpServerRequest request, Throwable failed) {
@@ -154,7 +154,7 @@ final class Aggregator implements AutoCloseable {
                 answer
                     .body()
                     .compose(
-                        body ->
+                        _ ->
                             answer.statusCode() / 100 == 2
                                 ? Future.succeededFuture()
                                 : Future.failedFuture(
@@ -211,7 +211,7 @@ final class Aggregator implements AutoCloseable {
     String authority = spec.path("caBundle").asText();
     return clients.computeIfAbsent(
         apiService.at("/metadata/name").asText() + anyServer + authority,
-        state -> {
+        _ -> {
           HttpClientOptions options =
               new HttpClientOptions()
                   .setSsl(true)

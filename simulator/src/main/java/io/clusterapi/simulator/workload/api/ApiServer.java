@@ -310,7 +310,7 @@ public final class ApiServer implements Handler<HttpServerRequest>, AutoCloseabl
           }
         });
     request.endHandler(
-        end ->
+        _ ->
             guarded(
                 request,
                 () -> {

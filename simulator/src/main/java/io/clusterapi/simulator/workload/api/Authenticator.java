@@ -59,8 +59,8 @@ final class Authenticator {
   private static X509Certificate peer(HttpServerRequest request) {
     try {
       List<Certificate> chain = request.connection().peerCertificates();
-      return chain == null || chain.isEmpty() ? null : (X509Certificate) chain.get(0);
-    } catch (SSLPeerUnverifiedException none) {
+      return chain == null || chain.isEmpty() ? null : (X509Certificate) chain.getFirst();
+    } catch (SSLPeerUnverifiedException _) {
       return null;
     }
   }
@@ -75,7 +75,7 @@ final class Authenticator {
       if (uses != null && !uses.contains("1.3.6.1.5.5.7.3.2")) {
         throw ApiException.unauthorized();
       }
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       throw ApiException.unauthorized();
     }
     String name = "";
@@ -89,7 +89,7 @@ final class Authenticator {
           groups.add(rdn.getValue().toString());
         }
       }
-    } catch (InvalidNameException e) {
+    } catch (InvalidNameException _) {
       throw ApiException.unauthorized();
     }
     return new User(name, groups);

@@ -50,7 +50,7 @@ final class Availability implements AutoCloseable {
   private void checkLater() {
     if (!closed && queued.compareAndSet(false, true)) {
       vertx.runOnContext(
-          go -> {
+          _ -> {
             queued.set(false);
             List<JsonNode> all = aggregator.all();
             Future.join(all.stream().map(this::check).toList())
@@ -59,7 +59,7 @@ final class Availability implements AutoCloseable {
                       vertx.cancelTimer(timer);
                       if (!closed && !all.isEmpty()) {
                         long wait = checked.succeeded() ? AGAIN_MILLIS : REFUSED_MILLIS;
-                        timer = vertx.setTimer(wait, fired -> checkLater());
+                        timer = vertx.setTimer(wait, _ -> checkLater());
                       }
                     });
           });
@@ -69,7 +69,7 @@ final class Availability implements AutoCloseable {
   private Future<Void> check(JsonNode apiService) {
     return aggregator
         .check(apiService)
-        .onSuccess(passed -> note(apiService, true, "Passed", "all checks passed"))
+        .onSuccess(_ -> note(apiService, true, "Passed", "all checks passed"))
         .onFailure(
             failed ->
                 note(

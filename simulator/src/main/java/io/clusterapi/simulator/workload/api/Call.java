@@ -81,7 +81,7 @@ record Call(HttpServerRequest http, User user, ResourceType type, RequestPath pa
   /** Label and field selectors of the query, as one condition. */
   Predicate<JsonNode> selection() {
     try {
-      Predicate<JsonNode> selected = object -> true;
+      Predicate<JsonNode> selected = _ -> true;
       if (!parameter("labelSelector").isBlank()) {
         selected = selected.and(Selectors.labels(parameter("labelSelector")));
       }

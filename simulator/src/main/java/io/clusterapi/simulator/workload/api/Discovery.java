@@ -56,11 +56,11 @@ final class Discovery {
         .forEach(
             spec ->
                 versions
-                    .computeIfAbsent(spec.path("group").asText(), group -> new LinkedHashSet<>())
+                    .computeIfAbsent(spec.path("group").asText(), _ -> new LinkedHashSet<>())
                     .add(spec.path("version").asText()));
     for (ResourceType type : all()) {
       if (!type.group().isEmpty()) {
-        versions.computeIfAbsent(type.group(), group -> new LinkedHashSet<>()).add(type.version());
+        versions.computeIfAbsent(type.group(), _ -> new LinkedHashSet<>()).add(type.version());
       }
     }
     return versions;
@@ -93,7 +93,7 @@ final class Discovery {
       throw ApiException.unknownResource();
     }
     ObjectNode list = Json.object().put("kind", "APIResourceList").put("apiVersion", "v1");
-    list.put("groupVersion", served.get(0).apiVersion());
+    list.put("groupVersion", served.getFirst().apiVersion());
     ArrayNode resources = list.putArray("resources");
     for (ResourceType type : served) {
       ObjectNode resource = resource(type, type.plural(), type.kind());

@@ -59,20 +59,20 @@ final class PodLogs {
                 response.end();
               }
             })
-        .onFailure(failed -> response.reset());
+        .onFailure(_ -> response.reset());
   }
 
   private void follow(JsonNode pod, Tail tail, HttpServerResponse response) {
     vertx.setTimer(
         LOOK_MILLIS,
-        fired -> {
+        _ -> {
           if (response.closed() || response.ended()) {
             return;
           }
           boolean runs = runs(pod);
           vertx
               .executeBlocking(tail::more, false)
-              .onFailure(failed -> response.end())
+              .onFailure(_ -> response.end())
               .onSuccess(
                   text -> {
                     if (text.length() > 0) {

@@ -87,7 +87,7 @@ final class PortForward {
             target.write(message.getBuffer(1, message.length()));
             if (target.writeQueueFull()) {
               socket.pause();
-              target.drainHandler(drained -> socket.resume());
+              target.drainHandler(_ -> socket.resume());
             }
           }
         });
@@ -103,18 +103,18 @@ final class PortForward {
           }
           if (socket.writeQueueFull()) {
             target.pause();
-            socket.drainHandler(drained -> target.resume());
+            socket.drainHandler(_ -> target.resume());
           }
         });
     target.closeHandler(
-        closed -> {
+        _ -> {
           if (!socket.isClosed()) {
             socket.close();
           }
         });
-    target.exceptionHandler(failed -> target.close());
-    socket.closeHandler(closed -> target.close());
-    socket.exceptionHandler(failed -> target.close());
+    target.exceptionHandler(_ -> target.close());
+    socket.closeHandler(_ -> target.close());
+    socket.exceptionHandler(_ -> target.close());
     socket.resume();
   }
 

@@ -125,7 +125,7 @@ final class ResourceOperations {
   private static String continued(String token) {
     try {
       return new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw ApiException.badRequest("continue key is not valid");
     }
   }
@@ -133,7 +133,7 @@ final class ResourceOperations {
   private static int number(String text) {
     try {
       return text.isEmpty() ? 0 : Integer.parseInt(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw ApiException.badRequest("limit must be a number, found \"" + text + "\"");
     }
   }

@@ -164,7 +164,7 @@ public final class ServiceAccountTokens {
       return verifier.verify(Base64.getUrlDecoder().decode(parts[2]))
           ? Optional.of(Json.read(Base64.getUrlDecoder().decode(parts[1]), false))
           : Optional.empty();
-    } catch (GeneralSecurityException | IllegalArgumentException | IOException unreadable) {
+    } catch (GeneralSecurityException | IllegalArgumentException | IOException _) {
       return Optional.empty();
     }
   }

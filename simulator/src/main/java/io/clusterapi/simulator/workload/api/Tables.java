@@ -78,8 +78,8 @@ final class Tables {
                 age,
                 Column.wide("IP", pod -> orNone(pod.at("/status/podIP"))),
                 Column.wide("Node", pod -> orNone(pod.at("/spec/nodeName"))),
-                Column.wide("Nominated Node", pod -> "<none>"),
-                Column.wide("Readiness Gates", pod -> "<none>"))),
+                Column.wide("Nominated Node", _ -> "<none>"),
+                Column.wide("Readiness Gates", _ -> "<none>"))),
         Map.entry(
             "deployments.apps",
             List.of(
@@ -112,7 +112,7 @@ final class Tables {
             List.of(
                 Column.at("Type", "/spec/type"),
                 Column.of("Cluster-IP", service -> orNone(service.at("/spec/clusterIP"))),
-                Column.of("External-IP", service -> "<none>"),
+                Column.of("External-IP", _ -> "<none>"),
                 Column.of("Port(s)", Tables::ports),
                 age)),
         Map.entry(
@@ -186,7 +186,7 @@ final class Tables {
   private String age(String created) {
     try {
       return shortly(Duration.between(Instant.parse(created), clock.instant()));
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return "<unknown>";
     }
   }

@@ -48,8 +48,8 @@ final class Watches {
       response.setChunked(true).putHeader("Content-Type", "application/json");
       response.writeHead();
       Stream stream = new Stream(call, selection, overHttp(response));
-      response.closeHandler(closed -> stream.stop());
-      response.exceptionHandler(failure -> stream.stop());
+      response.closeHandler(_ -> stream.stop());
+      response.exceptionHandler(_ -> stream.stop());
       stream.start();
       return;
     }
@@ -58,8 +58,8 @@ final class Watches {
         .onSuccess(
             socket -> {
               Stream stream = new Stream(call, selection, overSocket(socket));
-              socket.closeHandler(closed -> stream.stop());
-              socket.exceptionHandler(failure -> stream.stop());
+              socket.closeHandler(_ -> stream.stop());
+              socket.exceptionHandler(_ -> stream.stop());
               stream.start();
             });
   }
@@ -79,7 +79,7 @@ final class Watches {
         } else {
           int bytes = event.appendByte((byte) '\n').length();
           queuedBytes += bytes;
-          response.write(event).onComplete(sent -> queuedBytes -= bytes);
+          response.write(event).onComplete(_ -> queuedBytes -= bytes);
         }
       }
 
@@ -151,7 +151,7 @@ final class Watches {
       Consumer<StoreEvent> listener =
           event -> {
             if (isWatched(event.object().key())) {
-              context.runOnContext(go -> deliver(event));
+              context.runOnContext(_ -> deliver(event));
             }
           };
       List<StoreEvent> present = new ArrayList<>();
@@ -170,12 +170,12 @@ final class Watches {
       } catch (RevisionGoneException gone) {
         fail(ApiException.expired(gone.getMessage()));
         return;
-      } catch (NumberFormatException e) {
+      } catch (NumberFormatException _) {
         fail(ApiException.badRequest("invalid resource version \"" + asked + "\""));
         return;
       }
       if (call.flag("sendInitialEvents") && call.flag("allowWatchBookmarks")) {
-        context.runOnContext(go -> bookmark(revision, true));
+        context.runOnContext(_ -> bookmark(revision, true));
       }
       startTimer();
     }
@@ -195,7 +195,7 @@ final class Watches {
     private void startTimer() {
       String seconds = call.parameter("timeoutSeconds");
       if (seconds.matches("[1-9][0-9]{0,8}")) {
-        timer = vertx.setTimer(TimeUnit.SECONDS.toMillis(Long.parseLong(seconds)), id -> timeOut());
+        timer = vertx.setTimer(TimeUnit.SECONDS.toMillis(Long.parseLong(seconds)), _ -> timeOut());
       }
     }
 
@@ -204,7 +204,7 @@ final class Watches {
       synchronized (store) {
         long revision = store.revision();
         context.runOnContext(
-            go -> {
+            _ -> {
               if (call.flag("allowWatchBookmarks")) {
                 bookmark(revision, false);
               }

@@ -81,7 +81,7 @@ final class ServiceController {
       ObjectNode pod = stored.node();
       boolean reachable = !PodLife.ended(pod) && !pod.at("/status/podIP").asText().isEmpty();
       if (reachable && Selectors.matches(labels, pod.at("/metadata/labels"))) {
-        endpoints.computeIfAbsent(ports(service, pod), any -> Json.array()).add(endpoint(pod));
+        endpoints.computeIfAbsent(ports(service, pod), _ -> Json.array()).add(endpoint(pod));
       }
     }
     int number = 0;

@@ -111,7 +111,7 @@ public final class StaticPods {
   private static JsonNode yaml(String text) {
     try {
       return Json.read(text.getBytes(StandardCharsets.UTF_8), true);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Json.object(); // a spoilt ConfigMap must not stop the other controllers
     }
   }

@@ -36,7 +36,7 @@ public record EtcdFolder(EtcdDatabase database, String peerUrl) {
         fresh.term(),
         database.revision(),
         fresh.leader(),
-        List.of(fresh.members().get(0).withPeerUrl(peerUrl)),
+        List.of(fresh.members().getFirst().withPeerUrl(peerUrl)),
         database.keys());
   }
 }

@@ -87,7 +87,7 @@ final class EtcdService {
               .addAllMembers(all())
               .build();
         });
-    on(server, MaintenanceGrpc.getStatusMethod(), request -> status());
+    on(server, MaintenanceGrpc.getStatusMethod(), _ -> status());
     on(server, MaintenanceGrpc.getAlarmMethod(), this::alarm);
     on(
         server,
@@ -127,14 +127,14 @@ final class EtcdService {
     on(
         server,
         MaintenanceGrpc.getDefragmentMethod(),
-        request -> {
+        _ -> {
           cluster.storage().defragment(self);
           return DefragmentResponse.getDefaultInstance();
         });
     serve(
         server,
         MaintenanceGrpc.getSnapshotMethod(),
-        (call, request) ->
+        (call, _) ->
             new SnapshotSender(call, cluster, self, EtcdDatabase.of(cluster, store)).sendNext());
   }
 

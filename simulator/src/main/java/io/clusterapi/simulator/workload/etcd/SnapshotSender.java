@@ -81,7 +81,7 @@ final class SnapshotSender {
     Context context = Vertx.currentContext();
     call.response()
         .write(message(piece))
-        .onSuccess(written -> context.runOnContext(later -> sendNext()));
+        .onSuccess(_ -> context.runOnContext(_ -> sendNext()));
   }
 
   private SnapshotResponse message(byte[] blob) {

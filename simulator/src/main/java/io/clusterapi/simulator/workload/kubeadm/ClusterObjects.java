@@ -112,7 +112,7 @@ public final class ClusterObjects {
             "imageRepository",
             cluster.addons().repository(),
             "corednsImage",
-            cluster.addons().repository() + "/coredns:" + COREDNS.get(0).getValue(),
+            cluster.addons().repository() + "/coredns:" + COREDNS.getFirst().getValue(),
             "version",
             cluster.version(),
             "endpoint",

@@ -132,7 +132,7 @@ public record JoinPlan(
               .at("/clusters/0/cluster/certificate-authority-data")
               .asText();
       return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new KubeadmException(
           "error execution phase preflight: unable to decode the cluster-info ConfigMap");
     }
@@ -192,7 +192,7 @@ public record JoinPlan(
                             + " ConfigMap: configmaps \"kubeadm-config\" not found"));
     try {
       return ConfigDocuments.uploaded(Json.read(text.getBytes(StandardCharsets.UTF_8), true));
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new KubeadmException(
           "error execution phase preflight: unable to decode the kubeadm-config ConfigMap");
     }

@@ -38,7 +38,7 @@ public final class NodeConfig {
     JsonNode document;
     try {
       document = Json.read(text.getBytes(StandardCharsets.UTF_8), true);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new KubeadmException("the NodeConfig is not YAML");
     }
     if (!document.path("apiVersion").asText().equals("node.eks.aws/v1alpha1")

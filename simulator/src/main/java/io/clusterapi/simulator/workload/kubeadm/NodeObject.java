@@ -64,7 +64,7 @@ public final class NodeObject {
         .or(
             () ->
                 Optional.of("2022")
-                    .filter(any -> argument("node-labels").contains("kubernetes.io/os=windows")));
+                    .filter(_ -> argument("node-labels").contains("kubernetes.io/os=windows")));
   }
 
   private String system() {

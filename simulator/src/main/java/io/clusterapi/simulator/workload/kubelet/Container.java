@@ -320,7 +320,7 @@ final class Container {
               hook.at("/sleep/seconds").asLong(),
               TimeUnit.SECONDS);
     } else if (hook.has("exec")) {
-      before(hook.path("exec")).whenComplete((code, e) -> asked.signal(image.stopSignal()));
+      before(hook.path("exec")).whenComplete((_, _) -> asked.signal(image.stopSignal()));
     } else {
       asked.signal(image.stopSignal());
     }

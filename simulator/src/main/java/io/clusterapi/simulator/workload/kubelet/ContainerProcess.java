@@ -79,7 +79,7 @@ final class ContainerProcess {
       OutputStream pipe = process.getOutputStream();
       pipe.write((name + "\n").getBytes(StandardCharsets.US_ASCII));
       pipe.flush();
-    } catch (IOException ended) {
+    } catch (IOException _) {
       // The program ended by itself meanwhile.
       return;
     }
@@ -89,7 +89,7 @@ final class ContainerProcess {
   void kill() {
     try {
       process.getOutputStream().close();
-    } catch (IOException ended) {
+    } catch (IOException _) {
       // The program ended by itself meanwhile.
       return;
     }

@@ -129,7 +129,7 @@ public final class Kubelet implements AutoCloseable {
 
   private void update(String uid, ObjectNode pod, Names names) {
     try {
-      RunningPod running = pods.computeIfAbsent(uid, any -> new RunningPod(host, pod));
+      RunningPod running = pods.computeIfAbsent(uid, _ -> new RunningPod(host, pod));
       running.hosts(names.lines(pod.at("/metadata/namespace").asText()));
       running.update(pod);
     } catch (RuntimeException bug) {
@@ -191,7 +191,7 @@ public final class Kubelet implements AutoCloseable {
               loop)
           .thenCompose(ended -> ended)
           .get(10, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       LOG.log(Level.WARNING, "not every process of a simulated cluster ended at once", e);

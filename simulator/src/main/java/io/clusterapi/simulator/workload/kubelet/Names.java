@@ -82,7 +82,7 @@ final class Names {
   private static String readMachine() {
     try {
       return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "localhost";
     }
   }

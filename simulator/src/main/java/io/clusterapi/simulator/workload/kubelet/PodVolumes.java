@@ -140,7 +140,7 @@ final class PodVolumes {
   }
 
   private void mount(String name, Map<String, byte[]> files, int mode) throws IOException {
-    mounted.computeIfAbsent(name, any -> new MountedFiles(own(name))).write(files, mode);
+    mounted.computeIfAbsent(name, _ -> new MountedFiles(own(name))).write(files, mode);
   }
 
   private void refresh(JsonNode pod, JsonNode volume) throws IOException, NotYetException {
@@ -185,7 +185,7 @@ final class PodVolumes {
       case "configMap" -> {
         Map<String, byte[]> files =
             new TreeMap<>(configuration.files("configmap", source.path("name").asText(), source));
-        files.replaceAll((name, bytes) -> translated(bytes));
+        files.replaceAll((_, bytes) -> translated(bytes));
         return files;
       }
       case "downwardAPI" -> {

@@ -75,7 +75,7 @@ final class Probe {
   private void ask() {
     long limit = probe.path("timeoutSeconds").asLong(1) * 1000;
     Promise<Void> answer = Promise.promise();
-    host.vertx().setTimer(limit, late -> answer.tryFail("no answer after " + limit / 1000 + " s"));
+    host.vertx().setTimer(limit, _ -> answer.tryFail("no answer after " + limit / 1000 + " s"));
     check(limit).onSuccess(answer::tryComplete).onFailure(answer::tryFail);
     answer
         .future()
@@ -113,7 +113,7 @@ final class Probe {
       return client
           .connect(port, address)
           .compose(socket -> socket.close())
-          .onComplete(done -> client.close());
+          .onComplete(_ -> client.close());
     }
     if (probe.has("exec")) {
       return command();
@@ -151,7 +151,7 @@ final class Probe {
                 status >= 200 && status < 400
                     ? Future.<Void>succeededFuture()
                     : Future.<Void>failedFuture("HTTP probe failed with statuscode: " + status))
-        .onComplete(done -> client.close());
+        .onComplete(_ -> client.close());
   }
 
   private Future<Void> command() {

@@ -67,7 +67,7 @@ final class ServiceForwarders {
                 from.pipeTo(to);
                 to.pipeTo(from);
               })
-          .onFailure(failed -> from.close());
+          .onFailure(_ -> from.close());
     }
   }
 

@@ -141,7 +141,7 @@ public final class Authority {
       verifier.initVerify(certificate.getPublicKey());
       verifier.update(probe);
       return verifier.verify(signed);
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false; // different algorithms: an RSA key beside an EC certificate
     }
   }
@@ -158,7 +158,7 @@ public final class Authority {
       if (parser.readObject() instanceof X509CertificateHolder holder) {
         return new JcaX509CertificateConverter().getCertificate(holder);
       }
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (IOException | GeneralSecurityException _) {
       throw new InvalidKeyException("the certificate is not readable");
     }
     throw new InvalidKeyException("no certificate found");
@@ -186,7 +186,7 @@ public final class Authority {
     try {
       certificate.verify(authority.getPublicKey());
       return true;
-    } catch (GeneralSecurityException other) {
+    } catch (GeneralSecurityException _) {
       return false;
     }
   }
@@ -201,7 +201,7 @@ public final class Authority {
       if (parser.readObject() instanceof SubjectPublicKeyInfo info) {
         return new JcaPEMKeyConverter().getPublicKey(info);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new InvalidKeyException("the public key is not readable");
     }
     throw new InvalidKeyException("no public key found");
@@ -223,10 +223,10 @@ public final class Authority {
         }
         // an EC PARAMETERS block may stand before the key itself
       }
-    } catch (CurveMissingException e) {
+    } catch (CurveMissingException _) {
       throw new InvalidKeyException(
           "the EC PRIVATE KEY does not name its curve (field parameters of RFC 5915)");
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (IOException | GeneralSecurityException _) {
       // The parser's message may quote the text, which is a key.
       throw new InvalidKeyException("the private key is not readable");
     }

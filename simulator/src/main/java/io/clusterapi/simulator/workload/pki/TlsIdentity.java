@@ -40,7 +40,7 @@ public record TlsIdentity(String certificate, String key, String clientAuthority
 
   private boolean accepts(TlsIdentity other) {
     return Authority.isSigned(
-        Authority.bundle(other.certificate).get(0), Authority.bundle(clientAuthority));
+        Authority.bundle(other.certificate).getFirst(), Authority.bundle(clientAuthority));
   }
 
   /** Leaves the key out: it must not reach a log. */

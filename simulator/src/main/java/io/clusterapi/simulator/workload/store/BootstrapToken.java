@@ -51,7 +51,7 @@ public final class BootstrapToken {
     try {
       byte[] bytes = Base64.getDecoder().decode(data.path(field).asText());
       return new String(bytes, StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException notBase64) {
+    } catch (IllegalArgumentException _) {
       return "";
     }
   }
@@ -68,7 +68,7 @@ public final class BootstrapToken {
     }
     try {
       return java.time.OffsetDateTime.parse(expiration).toInstant().isAfter(now);
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return false;
     }
   }

@@ -94,7 +94,7 @@ public final class FieldOwners {
           }
         });
     if (!changed.isEmpty()) {
-      owners.computeIfAbsent(manager, any -> new HashSet<>()).addAll(changed);
+      owners.computeIfAbsent(manager, _ -> new HashSet<>()).addAll(changed);
     }
     write(after, owners, times);
   }
@@ -158,7 +158,7 @@ public final class FieldOwners {
   }
 
   private static boolean isElement(List<String> path) {
-    return path.get(path.size() - 1).equals(ITSELF);
+    return path.getLast().equals(ITSELF);
   }
 
   /** Keeps owned fields, a list element that has an owned field, and the key of an element. */
@@ -166,7 +166,7 @@ public final class FieldOwners {
     if (owned.contains(path)) {
       return true;
     }
-    String last = path.get(path.size() - 1);
+    String last = path.getLast();
     if (!last.equals(ITSELF)) {
       return path.size() > 1
           && path.get(path.size() - 2).startsWith("k:{\"" + last.substring(2) + "\":");
@@ -286,7 +286,7 @@ public final class FieldOwners {
   private static Map<Manager, Set<List<String>>> owners(ObjectNode object) {
     Map<Manager, Set<List<String>>> owners = new LinkedHashMap<>();
     for (JsonNode entry : object.path("metadata").path(MANAGED)) {
-      Set<List<String>> paths = owners.computeIfAbsent(manager(entry), any -> new HashSet<>());
+      Set<List<String>> paths = owners.computeIfAbsent(manager(entry), _ -> new HashSet<>());
       read(entry.path("fieldsV1"), List.of(), paths);
     }
     return owners;

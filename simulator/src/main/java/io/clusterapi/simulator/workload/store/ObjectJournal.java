@@ -48,7 +48,7 @@ final class ObjectJournal {
         ObjectNode change;
         try {
           change = Json.object(Arrays.copyOfRange(all, start, end));
-        } catch (UncheckedIOException | ClassCastException unreadable) {
+        } catch (UncheckedIOException | ClassCastException _) {
           break;
         }
         revision = Math.max(revision, change.path("revision").asLong());

@@ -22,12 +22,12 @@ final class PodIndex {
       remove(byOwner, before.pod.owner(), before.path);
       repelling.remove(before.path);
       if (before.pod.ready()) {
-        readyByOwner.computeIfPresent(before.pod.owner(), (uid, n) -> n == 1 ? null : n - 1);
+        readyByOwner.computeIfPresent(before.pod.owner(), (_, n) -> n == 1 ? null : n - 1);
       }
     }
     if (after != null && after.pod != null) {
-      byNode.computeIfAbsent(after.pod.node(), node -> new TreeSet<>()).add(after.path);
-      byOwner.computeIfAbsent(after.pod.owner(), uid -> new TreeSet<>()).add(after.path);
+      byNode.computeIfAbsent(after.pod.node(), _ -> new TreeSet<>()).add(after.path);
+      byOwner.computeIfAbsent(after.pod.owner(), _ -> new TreeSet<>()).add(after.path);
       if (after.pod.repels()) {
         repelling.add(after.path);
       }

@@ -29,7 +29,7 @@ public final class Selectors {
    * @throws IllegalArgumentException when it cannot be read
    */
   public static Predicate<JsonNode> labels(String selector) {
-    Predicate<JsonNode> all = object -> true;
+    Predicate<JsonNode> all = _ -> true;
     Matcher parts = PART.matcher(selector);
     while (parts.find()) {
       if (!parts.group().isBlank()) {
@@ -109,7 +109,7 @@ public final class Selectors {
    * @throws IllegalArgumentException when it cannot be read
    */
   public static Predicate<JsonNode> fields(String selector) {
-    Predicate<JsonNode> all = object -> true;
+    Predicate<JsonNode> all = _ -> true;
     for (String part : selector.split(",")) {
       if (part.isBlank()) {
         continue;
@@ -166,7 +166,7 @@ public final class Selectors {
   private static double number(String text) {
     try {
       return Double.parseDouble(text);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return Double.NaN; // compares false with everything, so the requirement does not hold
     }
   }

@@ -31,7 +31,7 @@ class ClassicLoadBalancersTest {
     simulator =
         Simulator.start(
             SimulatorSettings.in(folder),
-            (vertx, data, endpoints, machines, ledger, clock) -> new RecordingKubeadm());
+            (_, _, _, _, _, _) -> new RecordingKubeadm());
     aws = new AwsClients(simulator.uri(), "AKIDEXAMPLE");
     classic = aws.classic;
     vpc = aws.ec2.createVpc(r -> r.cidrBlock("10.0.0.0/16")).vpc().vpcId();
@@ -71,8 +71,8 @@ class ClassicLoadBalancersTest {
 
   @Test
   void theSameCallTwiceMakesOneAndAnotherIsRefused() {
-    String first = create(r -> {});
-    assertThat(create(r -> {})).isEqualTo(first);
+    String first = create(_ -> {});
+    assertThat(create(_ -> {})).isEqualTo(first);
     assertThat(code(() -> create(r -> r.tags(t -> t.key("a").value("b")))))
         .isEqualTo("DuplicateLoadBalancerName");
     assertThat(simulator.endpoints().targets(first, 6443)).contains(Set.of());
@@ -89,7 +89,7 @@ class ClassicLoadBalancersTest {
         .isEqualTo("SubnetNotFound");
     assertThat(code(() -> create(r -> r.subnets(subnet, subnet("10.0.1.0/24")))))
         .isEqualTo("InvalidConfigurationRequest");
-    create(r -> {});
+    create(_ -> {});
     assertThat(
             code(
                 () ->
@@ -107,7 +107,7 @@ class ClassicLoadBalancersTest {
   @Test
   void aCheckByHandshakeKeepsEveryApiServerOutOfService() {
     AwsCluster cluster = new AwsCluster(aws);
-    String host = create(r -> r.subnets(cluster.privateSubnets.get(0)));
+    String host = create(r -> r.subnets(cluster.privateSubnets.getFirst()));
     String id = cluster.launch("#cloud-config\n");
     classic.registerInstancesWithLoadBalancer(
         r -> r.loadBalancerName("api").instances(i -> i.instanceId(id)));
@@ -134,7 +134,7 @@ class ClassicLoadBalancersTest {
 
   @Test
   void itHoldsItsSubnetUntilItIsDeletedWhichMayBeAskedForTwice() {
-    create(r -> {});
+    create(_ -> {});
     assertThat(code(() -> aws.ec2.deleteSubnet(r -> r.subnetId(subnet))))
         .isEqualTo("DependencyViolation");
     classic.deleteLoadBalancer(r -> r.loadBalancerName("api"));

@@ -132,7 +132,7 @@ class ChangedNodesTest {
   }
 
   private static Controllers newControllers(Writer of) {
-    return new Controllers(of, true, false, "pem", Images.NONE, () -> "", later -> {});
+    return new Controllers(of, true, false, "pem", Images.NONE, () -> "", _ -> {});
   }
 
   private void edit(String plural, String name, Consumer<ObjectNode> change) {
@@ -184,7 +184,7 @@ class ChangedNodesTest {
   }
 
   private void power(String name, boolean exists, boolean powered) {
-    hosts.computeIfPresent(name, (key, host) -> host.withPower(exists, powered));
+    hosts.computeIfPresent(name, (_, host) -> host.withPower(exists, powered));
     controllers.hostChanged(name);
   }
 }

@@ -26,7 +26,7 @@ class CloudControllersTest {
   @BeforeEach
   void twoNodesThatWaitForTheirCloud() {
     writer = new Writer(ObjectStore.open(folder.resolve("objects.jsonl")), Clock.systemUTC());
-    controllers = new Controllers(writer, true, false, "pem", Images.NONE, () -> "", later -> {});
+    controllers = new Controllers(writer, true, false, "pem", Images.NONE, () -> "", _ -> {});
     writer.create("", "namespaces", "", named("kube-system"));
     node("control-plane", true);
     node("worker", false);
@@ -71,7 +71,7 @@ class CloudControllersTest {
   void nodesOfDestroyedMachinesAreDeletedByTheManagerAlone() {
     workload("daemonsets", "cloud-node-manager", "", true);
     controllers.reconcile(hosts);
-    hosts.computeIfPresent("worker", (name, host) -> host.withPower(false, false));
+    hosts.computeIfPresent("worker", (_, host) -> host.withPower(false, false));
     controllers.reconcile(hosts);
     assertThat(writer.get(ObjectKey.core("nodes", "", "worker"))).isPresent();
     workload("deployments", "cloud-controller-manager", "--controllers=*,-cloud-node", true);

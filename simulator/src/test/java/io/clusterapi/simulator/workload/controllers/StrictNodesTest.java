@@ -39,7 +39,7 @@ class StrictNodesTest {
   @BeforeEach
   void twoNewNodes() {
     writer = new Writer(ObjectStore.open(folder.resolve("objects.jsonl")), Clock.systemUTC());
-    controllers = new Controllers(writer, true, true, "pem", Images.NONE, () -> "", later -> {});
+    controllers = new Controllers(writer, true, true, "pem", Images.NONE, () -> "", _ -> {});
     writer.create("", "namespaces", "", Json.template("metadata: {name: kube-system}"));
     writer.create("", "namespaces", "", Json.template("metadata: {name: kube-node-lease}"));
     join("a");
@@ -141,7 +141,7 @@ class StrictNodesTest {
 
   @Test
   void aLabelMakesOneClusterStrict() {
-    controllers = new Controllers(writer, true, false, "pem", Images.NONE, () -> "", later -> {});
+    controllers = new Controllers(writer, true, false, "pem", Images.NONE, () -> "", _ -> {});
     writer.update(
         ObjectKey.core("nodes", "", "a"),
         node -> node.withObject("/metadata/labels").put("simulator.clusterapi.io/strict", "true"));

@@ -40,7 +40,7 @@ class EtcdClusterTest {
   @Test
   void theOnlyMemberIsNotRemoved() {
     EtcdCluster etcd = single();
-    assertThatThrownBy(() -> etcd.remove(etcd.members().get(0).id()))
+    assertThatThrownBy(() -> etcd.remove(etcd.members().getFirst().id()))
         .hasMessageContaining("not enough started members");
   }
 

@@ -87,7 +87,7 @@ class ObjectStoreTest {
     for (int i = 0; i < 10; i++) {
       store.put(key(2), object(large + i));
     }
-    assertThatThrownBy(() -> store.listen(seen, event -> {}))
+    assertThatThrownBy(() -> store.listen(seen, _ -> {}))
         .isInstanceOf(RevisionGoneException.class)
         .hasMessageContaining("too old resource version");
   }

@@ -63,7 +63,7 @@ record FilledField(SchemaField field, boolean valid, boolean withinValues) {
     long own = TreeSize.of(item).values();
     boolean merged =
         !field.isList()
-            || field.path().get(0).equals("metadata")
+            || field.path().getFirst().equals("metadata")
             || field.schema().path("x-kubernetes-list-type").asText().matches("map|set");
     return merged ? 2 * own + (item.isObject() ? 1 : 0) : own;
   }

@@ -72,7 +72,7 @@ final class Samples {
     if (path.isEmpty()) {
       return value;
     }
-    String step = path.get(0);
+    String step = path.getFirst();
     List<String> rest = path.subList(1, path.size());
     if (step.equals(SchemaField.ITEM)) {
       return JSON.arrayNode().add(set(null, schema.path("items"), rest, value));

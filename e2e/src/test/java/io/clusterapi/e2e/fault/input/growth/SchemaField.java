@@ -68,7 +68,7 @@ record SchemaField(Kind kind, List<String> path, JsonNode schema) {
   }
 
   boolean isInStatus() {
-    return kind.statusSubresource() && path.get(0).equals("status");
+    return kind.statusSubresource() && path.getFirst().equals("status");
   }
 
   /**

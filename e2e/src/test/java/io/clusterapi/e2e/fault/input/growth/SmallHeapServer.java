@@ -66,7 +66,7 @@ final class SmallHeapServer {
         Proxy.newProxyInstance(
             ResourceStore.class.getClassLoader(),
             new Class<?>[] {ResourceStore.class},
-            (proxy, method, given) ->
+            (_, method, given) ->
                 switch (method.getName()) {
                   case "find" -> Uni.createFrom().item(find((Kind) given[0], (String) given[2]));
                   case "checkWritable" -> Uni.createFrom().voidItem();

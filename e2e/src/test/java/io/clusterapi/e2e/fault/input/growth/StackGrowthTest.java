@@ -152,7 +152,7 @@ class StackGrowthTest {
                 send("POST", path(cluster), "application/yaml", ones),
                 send("POST", path(kind("KubeadmConfigTemplate")), JSON, labels)))
         .allSatisfy(answer -> assertThat(answer.code()).as(answer.text()).isEqualTo(413));
-    assertThat(new ManifestTopic(stack).submit("ones", "apply", ones, 1).get(0).getCode())
+    assertThat(new ManifestTopic(stack).submit("ones", "apply", ones, 1).getFirst().getCode())
         .isEqualTo(413);
   }
 
@@ -229,7 +229,7 @@ class StackGrowthTest {
     Map<String, SchemaField> chosen = new LinkedHashMap<>();
     SPECIAL.stream().sorted().forEach(name -> chosen.put(name, find(name)));
     for (List<SchemaField> fields : byType.values()) {
-      SchemaField best = fields.get(0);
+      SchemaField best = fields.getFirst();
       for (SchemaField field : fields) {
         best = cost(field, chosen) < cost(best, chosen) ? field : best;
       }
@@ -241,7 +241,7 @@ class StackGrowthTest {
   private static long cost(SchemaField field, Map<String, SchemaField> chosen) {
     boolean sent = !field.isInStatus() && (field.path().size() > 1 || !field.isString());
     return chosen.values().stream().filter(other -> other.kind().equals(field.kind())).count()
-        + (sent && !field.path().get(0).equals("metadata") ? 0 : 100);
+        + (sent && !field.path().getFirst().equals("metadata") ? 0 : 100);
   }
 
   private void send(FilledField filled, Verb verb, Outcomes outcomes) throws Exception {
@@ -276,7 +276,7 @@ class StackGrowthTest {
     String name = "filled-" + names++;
     String manifest = "---\n" + filled.json(name);
     long began = System.nanoTime();
-    ManifestResult result = new ManifestTopic(stack).submit(name, "apply", manifest, 1).get(0);
+    ManifestResult result = new ManifestTopic(stack).submit(name, "apply", manifest, 1).getFirst();
     outcomes.add("TOPIC " + filled, result.getCode(), result.getMessage(), since(began));
     remove(filled.field().kind(), name, outcomes);
   }

@@ -76,7 +76,7 @@ enum Verb {
       String body = Conversion.to(object, kind.apiVersion(older)).toString();
       return Optional.of(
           new Request(method, collection(kind, older) + "?fieldManager=growth", type, body));
-    } catch (ConversionRefused e) {
+    } catch (ConversionRefused _) {
       return Optional.empty();
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);

@@ -79,7 +79,7 @@ public class JournalEventLog implements EventLog {
                   rows -> {
                     List<Event> events = readEvents(rows);
                     // The table may be ahead of memory. Revisions are in the order of commits.
-                    long last = events.isEmpty() ? 0 : events.get(events.size() - 1).revision();
+                    long last = events.isEmpty() ? 0 : events.getLast().revision();
                     return new NewEvents(events, Math.max(newest, last));
                   });
         });

@@ -41,7 +41,7 @@ final class Compatibility {
     inSession(
         connection -> {
           int oldest =
-              Integer.parseInt(query(connection, "select oldest_build from compatibility").get(0));
+              Integer.parseInt(query(connection, "select oldest_build from compatibility").getFirst());
           if (newest < oldest) {
             throw new WrongSetting(
                 ("The tables in schema %s (capi.postgres.schema) are at version %s and require a"
@@ -74,7 +74,7 @@ final class Compatibility {
           String level =
               "with first as (update compatibility set feature_level = %d where feature_level is null)"
                   + " select coalesce(feature_level, %d) from compatibility";
-          int stored = Integer.parseInt(query(connection, level.formatted(newest, newest)).get(0));
+          int stored = Integer.parseInt(query(connection, level.formatted(newest, newest)).getFirst());
           if (stored > newest) {
             LOG.warnf(
                 "the management plane's feature level is %d, but this version supports only level %d:"

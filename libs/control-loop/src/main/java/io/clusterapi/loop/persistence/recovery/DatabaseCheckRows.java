@@ -142,7 +142,7 @@ public class DatabaseCheckRows {
                 finding,
                 known,
                 received.toArray(String[]::new),
-                HELD_WITH_ALL.get(0),
+                HELD_WITH_ALL.getFirst(),
                 before.own().revision()))
         .replaceWithVoid();
   }
@@ -151,7 +151,7 @@ public class DatabaseCheckRows {
   public Uni<Void> rebuild(Map<String, Start> starts, Start own) {
     return changeForAll(
         REBUILD,
-        Tuple.of(Mapper.valueToTree(starts).toString(), own.revision(), HELD_WITH_ALL.get(0)));
+        Tuple.of(Mapper.valueToTree(starts).toString(), own.revision(), HELD_WITH_ALL.getFirst()));
   }
 
   public Uni<Void> resume() {

@@ -228,7 +228,7 @@ public class Resealing implements HealthIndicator {
       count.firstLocked = SecretSeal.name(secret);
     }
     return key.filter(found -> !found.equals(count.keys.first()))
-        .map(former -> seal.seal(seal.open(secret)).toString());
+        .map(_ -> seal.seal(seal.open(secret)).toString());
   }
 
   private synchronized void report(Count count) {

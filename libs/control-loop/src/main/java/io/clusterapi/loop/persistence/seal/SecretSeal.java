@@ -57,7 +57,7 @@ public class SecretSeal {
    */
   record Keys(List<SecretKeySpec> listed, List<SecretKeySpec> removed) {
     SecretKeySpec first() {
-      return listed.get(0);
+      return listed.getFirst();
     }
 
     Stream<SecretKeySpec> all() {
@@ -191,7 +191,7 @@ public class SecretSeal {
       cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
       cipher.updateAAD(uid.getBytes(StandardCharsets.UTF_8));
       return Optional.of(cipher.doFinal(input));
-    } catch (AEADBadTagException e) {
+    } catch (AEADBadTagException _) {
       return Optional.empty();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java lacks AES-256-GCM", e);
@@ -215,7 +215,7 @@ public class SecretSeal {
     if (keys == null) {
       keys =
           new ReloadedFiles<>(
-              "capi.secrets.key-file", List.of(Path.of(file)), texts -> take(texts.get(0)));
+              "capi.secrets.key-file", List.of(Path.of(file)), texts -> take(texts.getFirst()));
     }
   }
 

@@ -250,7 +250,7 @@ public final class PlanningRound {
 
   /** Everything to write. */
   public Transition transition(List<String> inbox) {
-    return writes(uid -> false).transition(inbox);
+    return writes(_ -> false).transition(inbox);
   }
 
   /**
@@ -388,7 +388,7 @@ public final class PlanningRound {
               changes.addAll(effects.collectOrphans(uid));
             });
     Optional<LoadedObject> left = snapshot.held(uid);
-    left.ifPresent(there -> effects.wakeAt(uid, plan.wakeAt()));
+    left.ifPresent(_ -> effects.wakeAt(uid, plan.wakeAt()));
     if (faults.all().size() > faultsBefore) {
       left.ifPresent(
           there ->

@@ -207,7 +207,7 @@ final class RoundEffects {
 
   /** Records why an object changed. */
   void note(String uid, List<Note> because) {
-    notes.computeIfAbsent(uid, id -> new ArrayList<>()).addAll(because);
+    notes.computeIfAbsent(uid, _ -> new ArrayList<>()).addAll(because);
   }
 
   /** Orphans or deletes the dependants of owners that are being deleted. */

@@ -99,7 +99,7 @@ final class ChangedObjects {
 
   private void follow(StoredResource resource, LoadedObject now) {
     laidOver
-        .computeIfAbsent(resource.kind().type(), type -> new HashMap<>())
+        .computeIfAbsent(resource.kind().type(), _ -> new HashMap<>())
         .replaceAll(
             (key, known) ->
                 new LaidOver(known.stored(), apply(known.changed(), key, resource, now)));

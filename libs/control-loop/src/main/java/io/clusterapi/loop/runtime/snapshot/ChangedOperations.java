@@ -26,7 +26,7 @@ final class ChangedOperations {
   void begin(OperationState operation) {
     dropFromOwner(begun.put(operation.id(), operation));
     begunByOwner
-        .computeIfAbsent(operation.intent().ownerUid(), owner -> new ArrayList<>())
+        .computeIfAbsent(operation.intent().ownerUid(), _ -> new ArrayList<>())
         .add(operation);
   }
 

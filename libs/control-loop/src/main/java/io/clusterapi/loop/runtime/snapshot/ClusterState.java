@@ -140,7 +140,7 @@ public final class ClusterState {
       row.resource().content().pack();
       state.objects.put(held.stored().uid(), held);
       objects
-          .computeIfAbsent(held.stored().kind().type(), type -> new TreeMap<>())
+          .computeIfAbsent(held.stored().kind().type(), _ -> new TreeMap<>())
           .put(held.stored().name(), held);
     }
     objects.forEach((type, named) -> state.byType.put(type, ByName.of(named)));
@@ -149,7 +149,7 @@ public final class ClusterState {
     for (ClusterRows.ViewRow row : rows.views()) {
       LoadedView seen =
           new LoadedView(row.topic(), row.kind(), row.name(), row.sourceRevision(), row.state());
-      views.computeIfAbsent(row.state().getClass(), type -> new TreeMap<>()).put(seen.id(), seen);
+      views.computeIfAbsent(row.state().getClass(), _ -> new TreeMap<>()).put(seen.id(), seen);
     }
     views.forEach((record, named) -> state.views.put(record, ByName.of(named)));
     for (var intent : rows.operations()) {
@@ -192,7 +192,7 @@ public final class ClusterState {
   public LoadedObject put(LoadedObject held) {
     StoredResource stored = held.stored();
     objects.put(stored.uid(), held);
-    byType.compute(stored.kind().type(), (type, named) -> orEmpty(named).with(stored.name(), held));
+    byType.compute(stored.kind().type(), (_, named) -> orEmpty(named).with(stored.name(), held));
     return held;
   }
 
@@ -202,7 +202,7 @@ public final class ClusterState {
       String name = held.stored().name();
       byType.computeIfPresent(
           held.stored().kind().type(),
-          (type, named) -> named.get(name) == held ? named.without(name) : named);
+          (_, named) -> named.get(name) == held ? named.without(name) : named);
     }
     return Optional.ofNullable(held);
   }
@@ -260,7 +260,7 @@ public final class ClusterState {
   }
 
   public void put(LoadedView seen) {
-    views.compute(seen.state().getClass(), (record, named) -> orEmpty(named).with(seen.id(), seen));
+    views.compute(seen.state().getClass(), (_, named) -> orEmpty(named).with(seen.id(), seen));
   }
 
   private static <V> ByName<V> orEmpty(ByName<V> named) {
@@ -283,7 +283,7 @@ public final class ClusterState {
   }
 
   public void removeView(Class<?> record, String id) {
-    views.computeIfPresent(record, (same, named) -> named.without(id));
+    views.computeIfPresent(record, (_, named) -> named.without(id));
   }
 
   /** Null if there is no state with this id, which is its kind, a slash and its name. */
@@ -298,7 +298,7 @@ public final class ClusterState {
   public void put(OperationState operation) {
     ownersOfOperations.put(operation.id(), operation.intent().ownerUid());
     operations
-        .computeIfAbsent(operation.intent().ownerUid(), owner -> new ConcurrentHashMap<>())
+        .computeIfAbsent(operation.intent().ownerUid(), _ -> new ConcurrentHashMap<>())
         .put(operation.id(), operation);
   }
 
@@ -307,7 +307,7 @@ public final class ClusterState {
     if (ownerUid != null) {
       operations.computeIfPresent(
           ownerUid,
-          (owner, owned) -> {
+          (_, owned) -> {
             owned.remove(operationId);
             return owned.isEmpty() ? null : owned;
           });
@@ -336,7 +336,7 @@ public final class ClusterState {
 
   public void notice(String observationKey, Object observation) {
     observations
-        .computeIfAbsent(observation.getClass(), type -> new ConcurrentHashMap<>())
+        .computeIfAbsent(observation.getClass(), _ -> new ConcurrentHashMap<>())
         .put(observationKey, observation);
   }
 

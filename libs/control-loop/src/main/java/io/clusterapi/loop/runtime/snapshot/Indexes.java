@@ -90,7 +90,7 @@ final class Indexes {
       if (before != null && (now == null || before.subject() != now.subject())) {
         for (K key : index.keysOf(before.subject())) {
           if (!keys.contains(key)) {
-            members.computeIfPresent(key, (same, group) -> orNull(group.without(name)));
+            members.computeIfPresent(key, (_, group) -> orNull(group.without(name)));
           }
         }
       }

@@ -43,7 +43,7 @@ public final class PublishedState {
   }
 
   private static Object truths(Object value) {
-    if (value instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Condition) {
+    if (value instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof Condition) {
       return list.stream()
           .map(Condition.class::cast)
           .filter(condition -> ObjectShape.ACTED_UPON.contains(condition.getType()))

@@ -40,7 +40,7 @@ public class Seniority {
   public long of(ClusterKey clusterKey) {
     return clusterKey.isShared()
         ? SHARED
-        : ranks.computeIfAbsent(clusterKey, key -> next.getAndIncrement());
+        : ranks.computeIfAbsent(clusterKey, _ -> next.getAndIncrement());
   }
 
   /** The rank of a cluster's work in a queue. */

@@ -25,7 +25,7 @@ record SharedQuestion<T extends HasMetadata, R>(
   boolean stillGives(Object known) {
     try {
       return Objects.equals(known, answer());
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // The reconciliation of the reader reports its planner's fault.
       return false;
     }

@@ -36,7 +36,7 @@ public class SharedReaders {
    */
   <R> R ask(ClusterKey reader, Instant round, SharedQuestion<?, R> question) {
     Map<ClusterKey, Answered> kept =
-        answers.computeIfAbsent(question.type(), type -> new ConcurrentHashMap<>());
+        answers.computeIfAbsent(question.type(), _ -> new ConcurrentHashMap<>());
     Answered before = kept.remove(reader);
     question.namespaces().forEach(namespace -> add(reader, id(namespace, question.type(), ASKED)));
     R answer = question.answer();
@@ -99,7 +99,7 @@ public class SharedReaders {
           id ->
               readers.computeIfPresent(
                   id,
-                  (same, those) -> {
+                  (_, those) -> {
                     those.remove(reader);
                     return those.isEmpty() ? null : those;
                   }));
@@ -116,12 +116,12 @@ public class SharedReaders {
   }
 
   private void add(ClusterKey reader, String id) {
-    if (looks.computeIfAbsent(reader, key -> ConcurrentHashMap.newKeySet()).add(id)) {
+    if (looks.computeIfAbsent(reader, _ -> ConcurrentHashMap.newKeySet()).add(id)) {
       // In one step, since the last other reader may be removed at the same time, and the set with
       // it.
       readers.compute(
           id,
-          (same, those) -> {
+          (_, those) -> {
             Set<ClusterKey> all = those == null ? ConcurrentHashMap.newKeySet() : those;
             all.add(reader);
             return all;

@@ -424,7 +424,7 @@ public final class WorkingSnapshot implements ClusterSnapshot {
   private static JsonNode readAsKnown(JsonNode memory, Class<?> type) {
     try {
       return memory.isObject() ? Mapper.json().valueToTree(Mapper.value(memory, type)) : memory;
-    } catch (IllegalArgumentException anotherType) {
+    } catch (IllegalArgumentException _) {
       return memory;
     }
   }

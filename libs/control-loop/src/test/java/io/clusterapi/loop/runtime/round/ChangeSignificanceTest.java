@@ -34,14 +34,14 @@ class ChangeSignificanceTest {
               new Published<>(
                   Machine.class,
                   Topics.MACHINE_DESIRED,
-                  (machine, meta, acts) ->
+                  (machine, meta, _) ->
                       MachineDesired.newBuilder()
                           .setMeta(meta)
                           .setControlPlane(meta.getLabels().containsKey("control-plane"))
                           .setVersion(machine.getSpec().version)
                           .build(),
                   Topics.MACHINE_OBSERVED,
-                  (machine, meta, acts) ->
+                  (machine, meta, _) ->
                       MachineObserved.newBuilder()
                           .setMeta(meta)
                           .setWaitingForPreTerminateHook(
@@ -96,7 +96,7 @@ class ChangeSignificanceTest {
 
   @Test
   void whatIsDeclaredIsToldAgainWhenItReadsOtherwise() {
-    LoadedObject before = machine(of -> {});
+    LoadedObject before = machine(_ -> {});
     assertThat(significance.declaresTheSame(before, machine(of -> of.getSpec().version = "v2")))
         .isFalse();
     assertThat(
@@ -113,7 +113,7 @@ class ChangeSignificanceTest {
               of.getSpec().providerID = "aws:///a/i-1";
               of.getMetadata().setGeneration(2L);
             });
-    assertThat(significance.declaresTheSame(machine(of -> {}), found)).isTrue();
+    assertThat(significance.declaresTheSame(machine(_ -> {}), found)).isTrue();
   }
 
   private boolean mayWait(

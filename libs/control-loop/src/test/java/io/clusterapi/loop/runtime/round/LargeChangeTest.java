@@ -30,9 +30,9 @@ class LargeChangeTest {
   private static final int SECRETS = 14;
 
   private BiFunction<ConfigMap, ClusterSnapshot, ResourcePlan<ConfigMap>> maps =
-      (map, snapshot) -> ResourcePlan.of(map).build();
+      (map, _) -> ResourcePlan.of(map).build();
   private BiFunction<Secret, ClusterSnapshot, ResourcePlan<Secret>> secrets =
-      (secret, snapshot) -> ResourcePlan.of(secret).build();
+      (secret, _) -> ResourcePlan.of(secret).build();
   private final List<String> planned = new ArrayList<>();
   private final TestService service =
       new TestService(Owner.CONTROLPLANE, List.of(new Maps(), new Secrets()), List.of());
@@ -44,7 +44,7 @@ class LargeChangeTest {
     owner = cluster.put(map("owner"));
     for (int i = 0; i < SECRETS; i++) {
       Secret secret = owned(secret("s" + i), owner);
-      secret.getMetadata().getOwnerReferences().get(0).setController(true);
+      secret.getMetadata().getOwnerReferences().getFirst().setController(true);
       cluster.put(secret);
     }
   }
@@ -62,7 +62,7 @@ class LargeChangeTest {
 
   @Test
   void manyObjectsArePlannedInSeveralTurnsAndTheirOwnerAfterThem() {
-    secrets = (secret, snapshot) -> ResourcePlan.of(withType(secret, "new")).build();
+    secrets = (secret, _) -> ResourcePlan.of(withType(secret, "new")).build();
 
     List<Turn> turns = BoundedTurns.run(service, cluster, MOST, owner);
 
@@ -86,7 +86,7 @@ class LargeChangeTest {
           }
           if (snapshot.all(Secret.class).stream().filter(one -> one.getType() == null).count()
               <= MOST) {
-            maps = (same, later) -> ResourcePlan.of(same).build();
+            maps = (same, _) -> ResourcePlan.of(same).build();
           }
           return plan.build();
         };
@@ -101,15 +101,15 @@ class LargeChangeTest {
   @Test
   void manyObjectsThatDoNotSettleEndAsAFault() {
     maps =
-        (map, snapshot) -> {
+        (map, _) -> {
           map.setData(Map.of("turn", Integer.toString(planned.size())));
           return ResourcePlan.of(map).build();
         };
-    secrets = (secret, snapshot) -> ResourcePlan.of(withType(secret, "t" + planned.size())).build();
+    secrets = (secret, _) -> ResourcePlan.of(withType(secret, "t" + planned.size())).build();
 
     List<Turn> turns = BoundedTurns.run(service, cluster, MOST, owner);
 
-    assertThat(turns.get(turns.size() - 1).faults())
+    assertThat(turns.getLast().faults())
         .singleElement()
         .asString()
         .contains("converge");

@@ -30,13 +30,13 @@ class PlanningFailureTest {
   private static final Consumer<Machine> WORKS = machine -> ready(machine, "True", "Ready");
 
   private Consumer<Machine> machines = WORKS;
-  private Function<ClusterSnapshot, List<Effect>> whole = snapshot -> List.of();
+  private Function<ClusterSnapshot, List<Effect>> whole = _ -> List.of();
   private final TestCluster cluster =
       new TestCluster(
           new TestService(
               Owner.MACHINE,
               List.of(
-                  controller(MachineDeployment.class, deployment -> {}),
+                  controller(MachineDeployment.class, _ -> {}),
                   controller(Machine.class, machine -> machines.accept(machine))),
               List.of(known -> whole.apply(known))),
           "default",
@@ -77,11 +77,11 @@ class PlanningFailureTest {
   void theConditionGoesAlsoWhenThePlannerSetsNone() {
     cluster.put(machine("m"));
     machines =
-        machine -> {
+        _ -> {
           throw new IllegalStateException();
         };
     cluster.reconcile();
-    machines = machine -> {};
+    machines = _ -> {};
     cluster.reconcile();
     assertThat(Conditions.has(conditions("m"), "Ready")).isFalse();
   }
@@ -101,7 +101,7 @@ class PlanningFailureTest {
   void aFailureThatLastsIsWrittenOnce() {
     cluster.put(machine("m"));
     machines =
-        machine -> {
+        _ -> {
           throw new IllegalStateException();
         };
     assertThat(cluster.reconcile().transition().resources()).hasSize(1);
@@ -119,7 +119,7 @@ class PlanningFailureTest {
     cluster.put(deployment);
     cluster.put(machine("m"));
     whole =
-        known -> {
+        _ -> {
           throw new IllegalStateException();
         };
     cluster.reconcile();
@@ -128,7 +128,7 @@ class PlanningFailureTest {
     cluster.advance(Duration.ofSeconds(30));
     assertThat(cluster.reconcile().isIdle()).isTrue();
 
-    whole = known -> List.of();
+    whole = _ -> List.of();
     cluster.reconcile();
     assertThat(Conditions.has(deploymentConditions(), "Available")).isFalse();
   }

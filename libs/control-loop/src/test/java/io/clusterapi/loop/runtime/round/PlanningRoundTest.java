@@ -40,19 +40,19 @@ class PlanningRoundTest {
   private static final String CLUSTER_LABEL = "cluster.x-k8s.io/cluster-name";
 
   private BiFunction<ConfigMap, ClusterSnapshot, ResourcePlan.Builder<ConfigMap>> maps =
-      (map, snapshot) -> ResourcePlan.of(map);
+      (map, _) -> ResourcePlan.of(map);
   private BiFunction<Secret, ClusterSnapshot, ResourcePlan.Builder<Secret>> secrets =
-      (secret, snapshot) -> ResourcePlan.of(secret);
-  private Function<ClusterSnapshot, List<Effect>> whole = snapshot -> List.of();
+      (secret, _) -> ResourcePlan.of(secret);
+  private Function<ClusterSnapshot, List<Effect>> whole = _ -> List.of();
   private final List<String> planned = new ArrayList<>();
   private final TestCluster cluster = new TestCluster(service(), "default", "c1");
 
   @Test
   void aChainOfReactionsIsOneTransition() {
     // Given a map that wants a Secret of its name, and Secrets that mark themselves
-    maps = (map, known) -> ResourcePlan.of(map).effect(create(secret(map.getMetadata().getName())));
+    maps = (map, _) -> ResourcePlan.of(map).effect(create(secret(map.getMetadata().getName())));
     secrets =
-        (secret, known) -> {
+        (secret, _) -> {
           secret.setType("marked");
           return ResourcePlan.of(secret);
         };
@@ -70,7 +70,7 @@ class PlanningRoundTest {
   @Test
   void aPlanWithoutNewsWritesNothing() {
     maps =
-        (map, known) -> {
+        (map, _) -> {
           // Written anew each time, and equal each time.
           map.setData(new HashMap<>(Map.of("replicas", "3")));
           map.setBinaryData(null);
@@ -84,7 +84,7 @@ class PlanningRoundTest {
 
   @Test
   void aChangedMemoryAloneIsNoNewRevision() {
-    maps = (map, known) -> ResourcePlan.of(map).effect(new Effect.Remember(map, new Count(1, "x")));
+    maps = (map, _) -> ResourcePlan.of(map).effect(new Effect.Remember(map, new Count(1, "x")));
     cluster.put(map("a"));
     TestCluster.Reconciliation result = cluster.reconcile();
     assertThat(result.transition().resources()).isEmpty();
@@ -96,7 +96,7 @@ class PlanningRoundTest {
   @Test
   void oneThatDecidesToGoIsPlannedOnceMoreAsOneThatGoes() {
     maps =
-        (map, known) -> {
+        (map, _) -> {
           if (map.getMetadata().getDeletionTimestamp() == null) {
             map.getMetadata().setFinalizers(new ArrayList<>(List.of("example.org/f")));
             return ResourcePlan.of(map)
@@ -173,7 +173,7 @@ class PlanningRoundTest {
 
   @Test
   void operationsOfOneThatIsGoneAreForgotten() {
-    maps = (map, known) -> ResourcePlan.of(map).effect(begin("op-1", map.getMetadata().getUid()));
+    maps = (map, _) -> ResourcePlan.of(map).effect(begin("op-1", map.getMetadata().getUid()));
     ConfigMap map = cluster.put(map("a"));
     assertThat(cluster.reconcile().begun()).containsExactly("op-1");
     cluster.delete(map);
@@ -234,7 +234,7 @@ class PlanningRoundTest {
                     })
                 .toList();
     secrets =
-        (secret, known) -> {
+        (secret, _) -> {
           secret.setType("planned-here");
           return ResourcePlan.of(secret);
         };
@@ -249,7 +249,7 @@ class PlanningRoundTest {
 
   @Test
   void equalCommandsAreSentOnce() {
-    maps = (map, known) -> ResourcePlan.of(map).effect(discard("id-1")).effect(discard("id-1"));
+    maps = (map, _) -> ResourcePlan.of(map).effect(discard("id-1")).effect(discard("id-1"));
     cluster.put(map("a"));
     cluster.put(map("b"));
     assertThat(cluster.reconcile().sent(DiscardBootstrap.class)).hasSize(1);
@@ -257,7 +257,7 @@ class PlanningRoundTest {
 
   @Test
   void anOperationIsBegunOnceHoweverOftenItIsPlanned() {
-    maps = (map, known) -> ResourcePlan.of(map).effect(begin("op-1", map.getMetadata().getUid()));
+    maps = (map, _) -> ResourcePlan.of(map).effect(begin("op-1", map.getMetadata().getUid()));
     cluster.put(map("a"));
     assertThat(cluster.reconcile().begun()).containsExactly("op-1");
     assertThat(cluster.reconcile().begun()).isEmpty();
@@ -288,13 +288,13 @@ class PlanningRoundTest {
 
   @Test
   void anEqualStateIsPublishedOnceAndATombstoneOnce() {
-    whole = known -> List.of(publish(2));
+    whole = _ -> List.of(publish(2));
     assertThat(cluster.reconcile().transition().records()).hasSize(1);
     assertThat(cluster.reconcile().isIdle()).isTrue();
-    whole = known -> List.of(publish(3));
+    whole = _ -> List.of(publish(3));
     assertThat(cluster.reconcile().transition().records()).hasSize(1);
     whole =
-        known ->
+        _ ->
             List.of(
                 new Effect.Retract(
                     "capi.workers.observed.v1", WorkersObserved.class, "Cluster", "c1"));
@@ -312,7 +312,7 @@ class PlanningRoundTest {
   @Test
   void onePlannersFaultLeavesTheOthersPlans() {
     maps =
-        (map, known) -> {
+        (map, _) -> {
           if (map.getMetadata().getName().equals("bad")) {
             throw new IllegalStateException("no idea");
           }
@@ -335,7 +335,7 @@ class PlanningRoundTest {
   @Test
   void anEffectThatCannotBeAppliedIsAFaultAndNotTheEndOfTheTurn() {
     maps =
-        (map, known) -> {
+        (map, _) -> {
           map.setData(Map.of("planned", "yes"));
           return ResourcePlan.of(map)
               .effect(
@@ -355,7 +355,7 @@ class PlanningRoundTest {
   @Test
   void aClusterPlannersFaultIsTriedAgain() {
     whole =
-        known -> {
+        _ -> {
           throw new IllegalStateException("no idea");
         };
     cluster.put(map("a"));
@@ -367,11 +367,11 @@ class PlanningRoundTest {
     maps =
         (map, known) -> {
           map.setData(
-              Map.of("n", Integer.toString(known.all(Secret.class).get(0).getData().size())));
+              Map.of("n", Integer.toString(known.all(Secret.class).getFirst().getData().size())));
           return ResourcePlan.of(map);
         };
     secrets =
-        (secret, known) -> {
+        (secret, _) -> {
           Map<String, String> more = new HashMap<>(secret.getData());
           more.put("k" + more.size(), "");
           secret.setData(more);
@@ -412,7 +412,7 @@ class PlanningRoundTest {
     Instant wanted = cluster.now().plusSeconds(10);
     assertThat(cluster.reconcile().wakes().get(uid)).contains(wanted);
     cluster.advance(Duration.ofSeconds(11));
-    maps = (map, known) -> ResourcePlan.of(map);
+    maps = (map, _) -> ResourcePlan.of(map);
     assertThat(cluster.reconcile().wakes().get(uid)).isEmpty();
   }
 

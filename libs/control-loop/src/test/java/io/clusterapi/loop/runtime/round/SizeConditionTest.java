@@ -154,9 +154,9 @@ class SizeConditionTest {
           new Published<>(
               MachinePool.class,
               Topics.MACHINE_DESIRED,
-              (pool, meta, acts) -> MachineDesired.newBuilder().setMeta(meta).build(),
+              (_, meta, _) -> MachineDesired.newBuilder().setMeta(meta).build(),
               Topics.MACHINE_OBSERVED,
-              (pool, meta, acts) ->
+              (pool, meta, _) ->
                   MachineObserved.newBuilder()
                       .setMeta(meta)
                       .setPhase(pool.getStatus().phase)

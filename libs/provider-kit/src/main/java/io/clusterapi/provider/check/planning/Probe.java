@@ -27,7 +27,7 @@ public record Probe<A>(
   /** Passes if the query has an answer. */
   public static <A> Probe<A> answered(
       Question question, Account account, Query<A> query, String found) {
-    return new Probe<>(question, account, query, true, any -> List.of(question.passed(found)));
+    return new Probe<>(question, account, query, true, _ -> List.of(question.passed(found)));
   }
 
   /**

@@ -206,7 +206,7 @@ public final class ProposedSnapshot implements ClusterSnapshot {
   public synchronized <V extends SpecificRecord> Optional<V> sharedViewIn(
       String namespace, Class<V> record, String kind, String name) {
     return proposed(kind, namespace)
-        .filter(object -> record == ResourceChanged.class)
+        .filter(_ -> record == ResourceChanged.class)
         .filter(object -> object.at("/metadata/name").asText().equals(name))
         .findFirst()
         .map(object -> record.cast(ResourceChanged.newBuilder().setMeta(meta(object)).build()))

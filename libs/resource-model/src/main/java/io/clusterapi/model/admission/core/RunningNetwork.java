@@ -89,7 +89,7 @@ public record RunningNetwork(JsonNode running) {
     boolean unknown = of(old).endpointInUse().isEmpty() && isInitializedByKubeadm(old);
     return Optional.of(endpoint(cluster))
         .filter(endpoint -> !endpoint.isEmpty() && !endpoint.equalsIgnoreCase(endpoint(old)))
-        .filter(any -> unknown && !isUnreachable(old));
+        .filter(_ -> unknown && !isUnreachable(old));
   }
 
   private static void warnOfUnverifiedEdits(JsonNode cluster, JsonNode old, Problems problems) {

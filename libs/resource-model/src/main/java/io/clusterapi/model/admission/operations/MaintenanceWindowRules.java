@@ -65,7 +65,7 @@ public final class MaintenanceWindowRules implements Rules {
   private static Optional<OffsetDateTime> readTime(JsonNode time, String path, Problems problems) {
     try {
       return Optional.ofNullable(time.textValue()).map(OffsetDateTime::parse);
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       problems.invalid(
           path, time, "must be a timestamp with a UTC offset, such as 2027-12-20T00:00:00Z");
       return Optional.empty();

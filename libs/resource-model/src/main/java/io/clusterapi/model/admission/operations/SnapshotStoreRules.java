@@ -60,7 +60,7 @@ public final class SnapshotStoreRules implements Rules {
     try {
       URI url = new URI(text);
       return text.matches("https?://[^@?#]+") && url.getHost() != null;
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return false;
     }
   }

@@ -110,7 +110,7 @@ public final class CustomResourceDefinitions {
                     ((CustomResourceDefinition) crd)
                         .getSpec()
                         .getVersions()
-                        .get(0)
+                        .getFirst()
                         .getSchema()
                         .getOpenAPIV3Schema());
                 return crd;

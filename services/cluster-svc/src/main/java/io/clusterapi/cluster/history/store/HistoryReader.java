@@ -104,11 +104,11 @@ public class HistoryReader {
                                 name,
                                 retention,
                                 clock.instant(),
-                                rows.isEmpty() ? Instant.EPOCH : (Instant) rows.get(0)[0],
+                                rows.isEmpty() ? Instant.EPOCH : (Instant) rows.getFirst()[0],
                                 clusters.stream().map(HistoryReader::toLifetime).toList(),
-                                rows.isEmpty() || rows.get(0)[1] == null
+                                rows.isEmpty() || rows.getFirst()[1] == null
                                     ? 0
-                                    : (Long) rows.get(0)[1])));
+                                    : (Long) rows.getFirst()[1])));
   }
 
   /**

@@ -27,14 +27,14 @@ public class HistoryWatchers {
    * @return removes the watcher
    */
   public synchronized Runnable add(ClusterKey cluster, Runnable watcher) {
-    watchers.computeIfAbsent(cluster, key -> new HashSet<>()).add(watcher);
+    watchers.computeIfAbsent(cluster, _ -> new HashSet<>()).add(watcher);
     return () -> remove(cluster, watcher);
   }
 
   private synchronized void remove(ClusterKey cluster, Runnable watcher) {
     watchers.computeIfPresent(
         cluster,
-        (key, present) -> {
+        (_, present) -> {
           present.remove(watcher);
           return present.isEmpty() ? null : present;
         });

@@ -175,8 +175,8 @@ public final class HelmChartController implements Controller<HelmChartProxy> {
       show(
           scope,
           false,
-          open.get(0).reason(),
-          "%s. Cluster %s: %s".formatted(count, open.get(0).cluster(), open.get(0).message()));
+          open.getFirst().reason(),
+          "%s. Cluster %s: %s".formatted(count, open.getFirst().cluster(), open.getFirst().message()));
     } else {
       boolean ready = current.size() == releases.size();
       show(

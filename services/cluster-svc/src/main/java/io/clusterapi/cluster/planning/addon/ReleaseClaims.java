@@ -169,7 +169,7 @@ final class ReleaseClaims {
         .flatMap(
             former ->
                 findRelease(former)
-                    .or(() -> Optional.of(former.place()).filter(any -> former.isWanted())))
+                    .or(() -> Optional.of(former.place()).filter(_ -> former.isWanted())))
         .filter(place -> place.namespace().equals(chart.place().namespace()));
   }
 
@@ -185,7 +185,7 @@ final class ReleaseClaims {
         || charts.stream().anyMatch(other -> hasDeployed(other, chart.place()))) {
       return Optional.empty();
     }
-    ChartView former = formers.get(0);
+    ChartView former = formers.getFirst();
     boolean contested =
         wanted()
             .filter(other -> !other.name().equals(chart.name()))

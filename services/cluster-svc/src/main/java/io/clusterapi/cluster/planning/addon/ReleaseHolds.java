@@ -37,8 +37,8 @@ record ReleaseHolds(ReleaseScope scope, Cluster cluster, ChartView chart, Releas
             .or(
                 () ->
                     Optional.of(chart)
-                        .filter(any -> scope.memory().deployedChart != null)
-                        .filter(any -> claims.place().equals(scope.memory().deployed)));
+                        .filter(_ -> scope.memory().deployedChart != null)
+                        .filter(_ -> claims.place().equals(scope.memory().deployed)));
     return owner.flatMap(former -> findReplacementHold(former, chart, claims.place()));
   }
 

@@ -341,7 +341,7 @@ final class ReleaseStep {
     } else if (obsolete.isEmpty()) {
       scope.drop(cause + (memory.deployed == null ? "" : ", and leaves its release installed"));
     } else {
-      Place first = obsolete.get(0);
+      Place first = obsolete.getFirst();
       boolean deployed = first.equals(memory.deployed);
       if (mayChange(
           true,
@@ -432,7 +432,7 @@ final class ReleaseStep {
         RolloutGate.of(
             scope.object(),
             obstacles,
-            rollout.filter(any -> !memory.founding),
+            rollout.filter(_ -> !memory.founding),
             scope.now(),
             () -> new RolloutGate.Facts(distance, token, null, 0, null, null));
     gate.writeReport(scope.object());

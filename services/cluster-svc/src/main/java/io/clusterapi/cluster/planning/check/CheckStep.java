@@ -139,7 +139,7 @@ public final class CheckStep {
     }
     boolean connected = ClusterSummary.of(cluster, snapshot).known().answered();
     return Conditions.get(cluster.getStatus().conditions, Clearance.CONDITION)
-        .filter(any -> sameRules && connected)
+        .filter(_ -> sameRules && connected)
         .map(
             last ->
                 Conditions.of(

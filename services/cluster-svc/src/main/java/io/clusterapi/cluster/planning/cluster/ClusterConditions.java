@@ -281,7 +281,7 @@ final class ClusterConditions {
         .or(
             () ->
                 find(control.getConditions(), "Ready")
-                    .filter(any -> hasForeignControlPlane(cluster)));
+                    .filter(_ -> hasForeignControlPlane(cluster)));
   }
 
   private static boolean hasForeignControlPlane(Cluster cluster) {

@@ -184,7 +184,7 @@ public final class ClusterController implements Controller<Cluster> {
     Optional<String> kubeconfig =
         cluster.getSpec().controlPlaneRef == null
             ? Optional.of(cluster.getMetadata().getName() + "-kubeconfig")
-                .filter(name -> isValid(cluster.getSpec().controlPlaneEndpoint))
+                .filter(_ -> isValid(cluster.getSpec().controlPlaneEndpoint))
             : summary.controlPlane().map(ControlPlaneObserved::getKubeconfigSecret);
     kubeconfig
         .filter(secret -> !secret.isEmpty())

@@ -142,7 +142,7 @@ final class Milestones {
   private boolean hasOutage() {
     Instant started =
         Conditions.lastTransition(conditions, "ControlPlaneInitialized")
-            .filter(any -> Conditions.isTrue(conditions, "ControlPlaneInitialized"))
+            .filter(_ -> Conditions.isTrue(conditions, "ControlPlaneInitialized"))
             .orElse(Instant.MAX);
     Optional<Instant> due =
         Stream.of(PLANE, PROBE)
@@ -207,9 +207,9 @@ final class Milestones {
     return summary
         .controlPlaneDesired()
         .filter(desired -> isOlder(plane.getVersion(), desired.getVersion()))
-        .filter(any -> !plane.getMeta().getAnnotations().containsKey(RolloutAnnotations.HELD_AT))
+        .filter(_ -> !plane.getMeta().getAnnotations().containsKey(RolloutAnnotations.HELD_AT))
         .filter(
-            any -> RolloutStep.stateOf(cluster).flatMap(ClusterRollout::describeEditWait).isEmpty())
+            _ -> RolloutStep.stateOf(cluster).flatMap(ClusterRollout::describeEditWait).isEmpty())
         .flatMap(
             desired ->
                 findRollout(plane)
@@ -249,7 +249,7 @@ final class Milestones {
   }
 
   private Optional<Milestone> findLatest(MilestoneReason... reasons) {
-    return all().filter(one -> is(one, reasons)).reduce((earlier, later) -> later);
+    return all().filter(one -> is(one, reasons)).reduce((_, later) -> later);
   }
 
   private static boolean is(Milestone milestone, MilestoneReason... reasons) {

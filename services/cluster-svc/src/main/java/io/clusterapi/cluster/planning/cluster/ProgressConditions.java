@@ -46,7 +46,7 @@ final class ProgressConditions {
       stall =
           Conditions.isTrue(conditions, TopologyStep.CONDITION)
               ? ofParts
-              : ofPlane.filter(any -> isAtLastStep(cluster, summary));
+              : ofPlane.filter(_ -> isAtLastStep(cluster, summary));
     }
     cluster.getStatus().conditions =
         Reconciling.set(conditions, sum, stall, generation, summary.now());
@@ -72,7 +72,7 @@ final class ProgressConditions {
     String title = plane.getMeta().getKind() + " " + plane.getMeta().getName();
     return ClusterConditions.find(plane.getConditions(), "Paused")
         .filter(paused -> paused.getStatus() == ConditionStatus.TRUE)
-        .map(paused -> Reconciling.ofPausedPart(title))
+        .map(_ -> Reconciling.ofPausedPart(title))
         .or(
             () ->
                 ClusterConditions.find(plane.getConditions(), "AddOnsUpToDate")

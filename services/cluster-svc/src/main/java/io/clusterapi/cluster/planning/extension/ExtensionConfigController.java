@@ -70,7 +70,7 @@ public final class ExtensionConfigController implements Controller<ExtensionConf
                       "",
                       "")),
               ExtensionRegistry.revision(extension))
-          .ifPresent(answers -> show(answers.get(0), extension, snapshot));
+          .ifPresent(answers -> show(answers.getFirst(), extension, snapshot));
     }
     return plan.build();
   }

@@ -50,7 +50,7 @@ public final class ExtensionRounds {
     for (OperationState operation : operations()) {
       Request request = StoredJson.read(operation.intent().request(), Request.class);
       if (request.question().equals(question)) {
-        rounds.computeIfAbsent(request.round(), round -> new ArrayList<>()).add(operation);
+        rounds.computeIfAbsent(request.round(), _ -> new ArrayList<>()).add(operation);
       } else {
         forget(operation);
       }

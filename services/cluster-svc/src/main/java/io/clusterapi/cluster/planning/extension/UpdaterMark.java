@@ -32,7 +32,7 @@ public final class UpdaterMark {
       return;
     }
     Map<String, String> next = new TreeMap<>(annotations);
-    next.compute(InPlaceMarks.UPDATER, (key, before) -> mark.isEmpty() ? null : mark);
+    next.compute(InPlaceMarks.UPDATER, (_, _) -> mark.isEmpty() ? null : mark);
     cluster.getMetadata().setAnnotations(next);
     plan.because(
         new Note(
@@ -55,6 +55,6 @@ public final class UpdaterMark {
         parts.addAll(new TreeSet<>(handlers));
       }
     }
-    return parts.isEmpty() ? "" : parts.get(0) + "/" + ChildNames.token(parts.toString());
+    return parts.isEmpty() ? "" : parts.getFirst() + "/" + ChildNames.token(parts.toString());
   }
 }

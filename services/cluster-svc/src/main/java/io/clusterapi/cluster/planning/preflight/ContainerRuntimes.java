@@ -24,14 +24,14 @@ public final class ContainerRuntimes {
     }
     return List.of(
         UpgradeRisk.SKEW.warning(
-            "Node " + old.get(0).node(),
+            "Node " + old.getFirst().node(),
             ("Support for containerd 1.x ends with Kubernetes v1.%d, but %d of %d Nodes still run"
                     + " containerd 1.x (for example, %s)")
                 .formatted(
                     FIRST_MINOR_WITHOUT_CONTAINERD_1,
                     old.size(),
                     kubelets.size(),
-                    old.get(0).runtime()),
+                    old.getFirst().runtime()),
             "Use images with containerd 2.0 or later. Before an in-place update, upgrade"
                 + " containerd on the Nodes"));
   }

@@ -46,7 +46,7 @@ public final class RemovedApis {
                 .apis()
                 .forEach(
                     api ->
-                        uses.computeIfAbsent(api.name(), name -> new TreeMap<>())
+                        uses.computeIfAbsent(api.name(), _ -> new TreeMap<>())
                             .put(server, api)));
   }
 

@@ -24,7 +24,7 @@ public final class Skew {
       String running,
       List<UpgradeStep> steps,
       List<Survey.Kubelet> kubelets) {
-    UpgradeStep last = steps.get(steps.size() - 1);
+    UpgradeStep last = steps.getLast();
     int allowed = service.map(ManagedService::maxSkew).orElse(KubeletVersions.MAX_SKEW);
     // The cloud may have upgraded the cluster beyond its declared versions.
     boolean mayBeAhead = service.filter(ManagedService::takesPatch).isPresent();
@@ -33,7 +33,7 @@ public final class Skew {
             .map(UpgradeStep::version)
             .map(version -> mayBeAhead && Versions.isOlder(version, running) ? running : version)
             .toList();
-    String target = route.get(route.size() - 1);
+    String target = route.getLast();
     if (!Versions.isKnown(target)) {
       return List.of(UpgradeRisk.SKEW.skipped("The control plane does not specify a version"));
     }
@@ -62,7 +62,7 @@ public final class Skew {
           versioned.stream().filter(one -> one.owns(kubelet)).findFirst();
       // A topology upgrades its workers in time. Other groups follow after the first step.
       if (group.filter(PlannedGroup::isOfTopology).isEmpty()) {
-        findGap(kubelet.version(), group.isPresent() ? route.get(0) : target, allowed)
+        findGap(kubelet.version(), group.isPresent() ? route.getFirst() : target, allowed)
             .ifPresent(
                 gap ->
                     findings.add(

@@ -48,7 +48,7 @@ final class ClusterImages {
                     .map(InfraClusterObserved::getMeta),
                 snapshot.views(ControlPlaneObserved.class).stream()
                     .map(ControlPlaneObserved::getMeta))
-            .filter(any -> rules.pin())
+            .filter(_ -> rules.pin())
             .flatMap(meta -> ImageReport.of(meta.getAnnotations()).stream())
             .flatMap(report -> report.lookups().stream())
             .filter(Lookup::pinnable)
@@ -76,7 +76,7 @@ final class ClusterImages {
     pins.values().removeAll(rules.skip());
     Map<String, RefreshMember.Image> images = new TreeMap<>();
     for (Lookup lookup : lookups) {
-      String pin = pins.computeIfAbsent(lookup.key(), key -> chooseFirst(lookup).orElse(null));
+      String pin = pins.computeIfAbsent(lookup.key(), _ -> chooseFirst(lookup).orElse(null));
       Optional<RefreshMember.Image> known =
           Optional.ofNullable(state.images.get(lookup.key()))
               .filter(image -> pin != null && pin.equals(image.pinned()));
@@ -170,7 +170,7 @@ final class ClusterImages {
   /** A refresh of all owners has finished. Machines that it could not replace cause no other. */
   void markRolledOut() {
     state.images.replaceAll(
-        (key, image) ->
+        (_, image) ->
             new RefreshMember.Image(image.pinned(), image.since(), true, image.offered()));
   }
 

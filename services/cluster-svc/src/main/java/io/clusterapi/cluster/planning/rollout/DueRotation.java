@@ -33,7 +33,7 @@ record DueRotation(PendingChange change, String step) {
             + " "
             + controlPlane.getOrDefault(CredentialRotation.WORKERS_AFTER, "");
     return Optional.ofNullable(controlPlane.get(RolloutAnnotations.ROTATION))
-        .filter(any -> controlPlane.containsKey(RolloutAnnotations.ROTATION_AT_WORK))
+        .filter(_ -> controlPlane.containsKey(RolloutAnnotations.ROTATION_AT_WORK))
         .or(() -> due.stream().map(RolloutReport.Rotation::change).findFirst())
         .map(id -> new PendingChange(id, machines, "", false, PendingChange.Cause.Rotation))
         .map(change -> new DueRotation(change, step));

@@ -76,7 +76,7 @@ public record FleetCluster(
             Map.copyOf(own.getLabels()),
             member,
             findObstacle(conditions, own.getGeneration()),
-            failed.isEmpty() ? "" : describe(conditions, failed.get(0), local),
+            failed.isEmpty() ? "" : describe(conditions, failed.getFirst(), local),
             failed.stream()
                 .map(since)
                 .min(Comparator.naturalOrder())
@@ -98,7 +98,7 @@ public record FleetCluster(
     }
     return Conditions.get(conditions, TopologyStep.CONDITION)
         .filter(topology -> !generation.equals(topology.getObservedGeneration()))
-        .map(topology -> "is being planned")
+        .map(_ -> "is being planned")
         .orElse("");
   }
 
@@ -155,7 +155,7 @@ public record FleetCluster(
   /** The type of a gate that the Cluster has no condition for. */
   Optional<String> findMissingGate() {
     String type = failedGate.split(" ", 2)[0];
-    return Optional.of(type).filter(any -> failedGate.equals(type + " is " + MISSING));
+    return Optional.of(type).filter(_ -> failedGate.equals(type + " is " + MISSING));
   }
 
   boolean isPending() {

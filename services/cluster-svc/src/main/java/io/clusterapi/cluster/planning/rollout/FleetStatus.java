@@ -106,14 +106,14 @@ final class FleetStatus {
             .distinct()
             .toList();
     // The default gate is missing only for the first moments of a Cluster.
-    if (policy.getSpec().gates == null || missing.size() != 1 || missing.get(0).isEmpty()) {
+    if (policy.getSpec().gates == null || missing.size() != 1 || missing.getFirst().isEmpty()) {
       status.conditions = Conditions.remove(status.conditions, Rollouts.GATES_KNOWN);
       return;
     }
     String message =
         ("spec.gates lists the condition %s, which no selected Cluster has."
                 + " List a condition that the Clusters report, such as Available")
-            .formatted(missing.get(0).get());
+            .formatted(missing.getFirst().get());
     status.conditions =
         Conditions.set(
             status.conditions,
@@ -162,8 +162,8 @@ final class FleetStatus {
           StageReason.RolloutFailed.name(),
           "stopped in stage %s: %s. %s, or skip the Cluster"
               .formatted(
-                  failures.get(0).stage,
-                  StageRound.describe(failures.get(0)),
+                  failures.getFirst().stage,
+                  StageRound.describe(failures.getFirst()),
                   !this.failures.isEmpty()
                       ? "Revert or correct the edit"
                       : Rollouts.pinsImages(policy.getSpec())

@@ -22,7 +22,7 @@ final class RefreshOwners {
    */
   private record Owner(int replicas, boolean paused, Optional<RolloutReport.Refresh> report) {
     Optional<Instant> oldest() {
-      return report.filter(any -> !paused).map(RolloutReport.Refresh::oldest);
+      return report.filter(_ -> !paused).map(RolloutReport.Refresh::oldest);
     }
   }
 

@@ -89,7 +89,7 @@ final class RefreshStep {
       stop(cluster, member.get(), snapshot.now());
       return Optional.ofNullable(before)
           .map(
-              any ->
+              _ ->
                   last.change() == null
                       ? last
                       : new MachineRefresh(
@@ -104,7 +104,7 @@ final class RefreshStep {
     }
     Optional<PolicyAnswer> answer =
         member
-            .map(any -> PolicyAnswer.ask(cluster, snapshot))
+            .map(_ -> PolicyAnswer.ask(cluster, snapshot))
             .filter(found -> found.refresh().isPresent());
     if (answer.isEmpty()) {
       ClusterImages.endPin(cluster, snapshot.now());
@@ -175,7 +175,7 @@ final class RefreshStep {
         wait.or(() -> Clearance.findWait(cluster)).orElse(null),
         order,
         wait.isEmpty(),
-        closing.filter(any -> wait.isEmpty()).orElse(null));
+        closing.filter(_ -> wait.isEmpty()).orElse(null));
   }
 
   /** A shorter age makes many Machines too old at once, so their refreshes are spread again. */
@@ -245,7 +245,7 @@ final class RefreshStep {
     Optional<Instant> due =
         rules
             .maxAge()
-            .flatMap(any -> owners.findOldest())
+            .flatMap(_ -> owners.findOldest())
             .map(oldest -> rules.findDueTime(Rollouts.key(cluster.getMetadata()), oldest, state));
     due.filter(now::isBefore).ifPresent(plan::wakeAt);
     return due.filter(time -> !now.isBefore(time)).isPresent();

@@ -127,7 +127,7 @@ public final class RolloutPolicyController implements Controller<RolloutPolicy> 
               FleetCluster.metadata(cluster.namespace(), cluster.name(), cluster.labels()),
               Optional.ofNullable(cluster.member().named))
           .ifPresent(
-              stage -> byStage.computeIfAbsent(stage.name, name -> new ArrayList<>()).add(cluster));
+              stage -> byStage.computeIfAbsent(stage.name, _ -> new ArrayList<>()).add(cluster));
     }
     return round.policy().getSpec().stages.stream()
         .map(stage -> new StageRound(stage, byStage.getOrDefault(stage.name, List.of()), round))

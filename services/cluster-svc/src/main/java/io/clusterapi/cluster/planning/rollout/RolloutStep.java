@@ -113,14 +113,14 @@ public final class RolloutStep {
       RolloutAnnotations.write(
           cluster,
           RolloutAnnotations.STATE,
-          stateOf(cluster).map(any -> ClusterRollout.IDLE).orElse(null));
+          stateOf(cluster).map(_ -> ClusterRollout.IDLE).orElse(null));
       return memory.withRollout(null);
     }
     RolloutMemory known = memory.rollout() == null ? RolloutMemory.NOTHING : memory.rollout();
     DueReplacements due =
         new DueReplacements(
             Optional.ofNullable(memory.topology())
-                .filter(any -> cluster.getSpec().topology != null)
+                .filter(_ -> cluster.getSpec().topology != null)
                 .map(TopologyOutcome::rollouts)
                 .orElse(List.of()),
             known,
@@ -142,7 +142,7 @@ public final class RolloutStep {
     }
     PendingChange first = facts.change().get();
     Optional<RolloutWait> window = findWindowWait();
-    Optional<RolloutWait> wait = policy.filter(any -> !first.returning()).or(() -> window);
+    Optional<RolloutWait> wait = policy.filter(_ -> !first.returning()).or(() -> window);
     Optional<Instant> closing =
         window.isPresent() ? Optional.empty() : calendar.nextClosing(snapshot.now());
     window.map(RolloutWait::until).or(() -> closing).ifPresent(plan::wakeAt);
@@ -165,12 +165,12 @@ public final class RolloutStep {
     publish(
         new ClusterRollout(
             first,
-            wait.filter(any -> first.rotates() || due.hasMoreToBegin())
+            wait.filter(_ -> first.rotates() || due.hasMoreToBegin())
                 .or(() -> Clearance.findWait(cluster))
                 .orElse(null),
             tokens,
             wait.isPresent() || (facts.deferred().isPresent() && !due.isAdmitted()),
-            closing.filter(any -> wait.isEmpty() || rotating).orElse(null),
+            closing.filter(_ -> wait.isEmpty() || rotating).orElse(null),
             facts.deferred().orElse(null)));
     return memory.withRollout(next.withArrival(arrival));
   }

@@ -46,7 +46,7 @@ final class StageApproval {
       boolean rotating = cluster.member().rotating;
       Optional<FleetCluster> missed =
           proofs.stream()
-              .filter(any -> !rotating)
+              .filter(_ -> !rotating)
               .flatMap(proof -> proof.findMissedCorrection(cluster.member()).stream())
               .findFirst();
       boolean needed = Rollouts.MANUAL.equals(stage.approval) || missed.isPresent();
@@ -86,7 +86,7 @@ final class StageApproval {
 
   /** A single change is approved by its own id. */
   private String idOf(List<FleetCluster> lacking) {
-    return lacking.size() == 1 ? lacking.get(0).member().change : hashOf(lacking);
+    return lacking.size() == 1 ? lacking.getFirst().member().change : hashOf(lacking);
   }
 
   private static String hashOf(List<FleetCluster> lacking) {
@@ -110,7 +110,7 @@ final class StageApproval {
   }
 
   boolean asksForRotation() {
-    return !asking.isEmpty() && asking.get(0).member().rotating;
+    return !asking.isEmpty() && asking.getFirst().member().rotating;
   }
 
   /** The stage's message while it has an {@link #findId id to approve}. */
@@ -119,7 +119,7 @@ final class StageApproval {
         + describe(asking)
         + (asksForRotation()
             ? ", which rotates credentials"
-            : asking.get(0).member().refreshing
+            : asking.getFirst().member().refreshing
                 ? ", which replaces Machines because of their age or image"
                 : missedCorrection
                     .map(

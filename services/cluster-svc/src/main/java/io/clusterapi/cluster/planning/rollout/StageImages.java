@@ -65,7 +65,7 @@ final class StageImages {
             .forEach(
                 key ->
                     lookups
-                        .computeIfAbsent(key, same -> new Lookup(key, new Image()))
+                        .computeIfAbsent(key, _ -> new Lookup(key, new Image()))
                         .clients
                         .add(cluster));
       }
@@ -228,7 +228,7 @@ final class StageImages {
                           && !user.obstacle().equals(FleetCluster.PAUSED)
                           && !stage.hasFailed(user));
       List<String> pins = users.stream().map(user -> of(user).pinned()).distinct().toList();
-      return sound && pins.size() == 1 ? Optional.of(pins.get(0)) : Optional.empty();
+      return sound && pins.size() == 1 ? Optional.of(pins.getFirst()) : Optional.empty();
     }
 
     private boolean isUnderTest() {
@@ -308,14 +308,14 @@ final class StageImages {
               .distinct()
               .toList();
       return findProved()
-          .filter(any -> !pins.isEmpty())
+          .filter(_ -> !pins.isEmpty())
           .or(() -> Optional.ofNullable(target).filter(name -> !failed.contains(name)))
           .or(this::findProved)
           .or(
               () ->
                   pins.stream()
                       .filter(name -> isAllowed(name) && !failed.contains(name))
-                      .max(Comparator.comparing(name -> of(users.get(0)).offered().indexOf(name))))
+                      .max(Comparator.comparing(name -> of(users.getFirst()).offered().indexOf(name))))
           .or(
               () ->
                   source.isPresent()
@@ -392,7 +392,7 @@ final class StageImages {
 
   private static void remember(String name, List<String> latestFirst) {
     if (!latestFirst.contains(name)) {
-      latestFirst.add(0, name);
+      latestFirst.addFirst(name);
       latestFirst.subList(Math.min(MOST_NAMES, latestFirst.size()), latestFirst.size()).clear();
     }
   }

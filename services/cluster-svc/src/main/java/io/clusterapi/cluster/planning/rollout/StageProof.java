@@ -44,7 +44,7 @@ final class StageProof {
           .inputs
           .forEach(
               (name, revision) ->
-                  inputs.computeIfAbsent(name, same -> new HashSet<>()).add(revision));
+                  inputs.computeIfAbsent(name, _ -> new HashSet<>()).add(revision));
     }
     this.newest =
         clusters.stream()
@@ -65,7 +65,7 @@ final class StageProof {
                         cluster ->
                             cluster.member().correctedByClass ? cluster.member().className : "",
                         cluster -> cluster,
-                        (later, earlier) -> later,
+                        (later, _) -> later,
                         TreeMap::new))
                 .values());
   }

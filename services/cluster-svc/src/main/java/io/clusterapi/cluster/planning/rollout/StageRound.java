@@ -303,8 +303,8 @@ final class StageRound {
     } else if (onlyEdits && around.stopped()) {
       show(Phase.Waiting, "waits because a later stage has failed, which stops the rollout");
     } else if (findings.size() == status.held) {
-      show(Phase.Waiting, describe(findings.get(0)));
-      stall = Optional.of(StageReason.valueOf(findings.get(0).reason));
+      show(Phase.Waiting, describe(findings.getFirst()));
+      stall = Optional.of(StageReason.valueOf(findings.getFirst().reason));
     } else if (status.changeToApprove != null) {
       show(Phase.AwaitingApproval, approval.describeWait());
     } else {

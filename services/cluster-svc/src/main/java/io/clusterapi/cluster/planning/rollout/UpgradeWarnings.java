@@ -41,7 +41,7 @@ public final class UpgradeWarnings implements ClusterPlanner {
         .flatMap(
             cluster ->
                 findUpgrade(cluster, snapshot)
-                    .filter(upgrade -> !PermitStep.governs(cluster, snapshot))
+                    .filter(_ -> !PermitStep.governs(cluster, snapshot))
                     .flatMap(upgrade -> UpgradeCheckGate.begin(cluster, upgrade, snapshot)))
         .stream()
         .toList();

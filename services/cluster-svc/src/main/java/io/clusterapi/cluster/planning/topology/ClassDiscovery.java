@@ -122,7 +122,7 @@ record ClassDiscovery(String problem, Optional<List<StatusVariable>> variables) 
     definition.required = variable.required;
     definition.deprecatedV1Beta1Metadata = variable.deprecatedV1Beta1Metadata;
     definition.schema = variable.schema;
-    StatusVariable shown = byName.computeIfAbsent(variable.name, name -> new StatusVariable());
+    StatusVariable shown = byName.computeIfAbsent(variable.name, _ -> new StatusVariable());
     if (shown.name == null) {
       shown.name = variable.name;
       shown.definitionsConflict = false;

@@ -97,7 +97,7 @@ public final class LifecycleHooks {
         hook == Hook.BeforeClusterUpgrade && !pending.holds().isEmpty()
             ? Optional.of(
                 "the Cluster's annotation "
-                    + pending.holds().get(0)
+                    + pending.holds().getFirst()
                     + " blocks the upgrade; remove it to continue")
             : registry.unknown();
     if (obstacle.isPresent()) {
@@ -132,7 +132,7 @@ public final class LifecycleHooks {
       String caller = hook + ": the extension " + calls.get(i).handler();
       if (!answer.problem().isEmpty()) {
         failed = true;
-        lines.add(0, caller + " failed: " + answer.problem());
+        lines.addFirst(caller + " failed: " + answer.problem());
       } else if (!answer.hold().isEmpty()) {
         lines.add(caller + " " + answer.hold());
       }

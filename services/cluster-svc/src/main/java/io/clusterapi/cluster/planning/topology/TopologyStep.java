@@ -198,7 +198,7 @@ public final class TopologyStep {
     return Optional.ofNullable(lastOutcome)
         .map(TopologyOutcome::hook)
         .filter(
-            hook ->
+            _ ->
                 lastOutcome
                     .state()
                     .declared()
@@ -360,7 +360,7 @@ public final class TopologyStep {
 
   private String describeOutcome() {
     return ClusterRollout.of(cluster.getMetadata().getAnnotations())
-        .filter(any -> lastOutcome.reason().equals(RolloutWait.CONDITION_REASON))
+        .filter(_ -> lastOutcome.reason().equals(RolloutWait.CONDITION_REASON))
         .flatMap(ClusterRollout::describeEditWait)
         .map(wait -> (wait + "\n" + lastOutcome.message()).strip())
         .orElse(lastOutcome.message());

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the release ns/net passes to another HelmChartProxy, or gets another chart. */
 class ReleaseHandoverTest extends HelmReleaseFixture {
-  private static final Consumer<HelmChartProxy> SAME = chart -> {};
+  private static final Consumer<HelmChartProxy> SAME = _ -> {};
   private static final Consumer<HelmChartProxy> OTHER_VALUES =
       chart -> chart.getSpec().valuesTemplate = "size: 2";
   private static final Consumer<HelmChartProxy> OTHER_CHART =

@@ -67,7 +67,7 @@ class ReleaseMistakesTest extends HelmReleaseFixture {
       pass(random.nextBoolean() ? 1 : 40);
     }
     reverts.forEach(Runnable::run);
-    assertThat(pass(3600)).as("%s", story).filteredOn(call -> held).isEmpty();
+    assertThat(pass(3600)).as("%s", story).filteredOn(_ -> held).isEmpty();
 
     // The protection also covers a release that a mistake has installed.
     releases.entrySet().stream()

@@ -281,7 +281,7 @@ class CheckStepTest {
 
   private void fail(boolean known) {
     passingSince = null;
-    observe(List.of(new Finding(request.rules().get(0), known, "Pod a/b")));
+    observe(List.of(new Finding(request.rules().getFirst(), known, "Pod a/b")));
   }
 
   private void observe(List<Finding> findings) {

@@ -59,7 +59,7 @@ class AsDeclaredTest {
 
     world.cluster.publish(
         InfraClusterObserved.newBuilder(infra)
-            .setConditions(List.of(infra.getConditions().get(0), differs))
+            .setConditions(List.of(infra.getConditions().getFirst(), differs))
             .build());
     world.reconcile();
     assertThat(world.message(Reconciling.NETWORK)).contains("AWSCluster", differs.getMessage());
@@ -80,7 +80,7 @@ class AsDeclaredTest {
 
     world.cluster.publish(
         ControlPlaneObserved.newBuilder(plane)
-            .setConditions(List.of(plane.getConditions().get(0), condition(type, status, reason)))
+            .setConditions(List.of(plane.getConditions().getFirst(), condition(type, status, reason)))
             .build());
     world.reconcile();
     assertThat(world.reason(Reconciling.TYPE)).isEqualTo(reason);

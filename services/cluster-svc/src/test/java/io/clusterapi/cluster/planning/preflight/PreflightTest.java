@@ -95,7 +95,7 @@ class PreflightTest {
   @Test
   void aRunThatFailsHolds() {
     ask("a");
-    world.cluster.fail(runs().get(0).id(), "NotChecked", "machine-svc is away");
+    world.cluster.fail(runs().getFirst().id(), "NotChecked", "machine-svc is away");
     reconcile();
 
     assertThat(ask("a").allows()).isFalse();
@@ -108,7 +108,7 @@ class PreflightTest {
     assertThat(checks()).isEmpty();
     runControlPlaneAt("v1.34.1");
     finish(CLOSED);
-    assertThat(Progress.of(checks().get(0).getStatus()).reason()).isEqualTo("PreflightFailed");
+    assertThat(Progress.of(checks().getFirst().getStatus()).reason()).isEqualTo("PreflightFailed");
 
     world.cluster.advance(Duration.ofHours(1));
     runControlPlaneAt("v1.34.1");
@@ -164,7 +164,7 @@ class PreflightTest {
   private void finish(UpgradeFinding finding) {
     assertThat(runs()).hasSize(1);
     world.cluster.succeed(
-        runs().get(0).id(), StoredJson.text(new PreflightOutcome(List.of(finding), Map.of())));
+        runs().getFirst().id(), StoredJson.text(new PreflightOutcome(List.of(finding), Map.of())));
     reconcile();
   }
 
@@ -178,6 +178,6 @@ class PreflightTest {
   }
 
   private List<OperationState> runs() {
-    return world.cluster.operations(checks().get(0).getMetadata().getUid());
+    return world.cluster.operations(checks().getFirst().getMetadata().getUid());
   }
 }

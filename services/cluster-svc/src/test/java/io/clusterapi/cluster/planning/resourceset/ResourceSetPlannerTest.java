@@ -53,7 +53,7 @@ class ResourceSetPlannerTest {
         set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
     Reconciliation result = world.reconcile();
     assertThat(result.begun()).hasSize(1);
-    world.cluster.succeed(result.begun().get(0), "{}");
+    world.cluster.succeed(result.begun().getFirst(), "{}");
     result = world.reconcile();
     assertThat(result.begun()).isEmpty();
     assertThat(binding().getSpec().bindings)
@@ -79,7 +79,7 @@ class ResourceSetPlannerTest {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
         set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
-    world.cluster.succeed(world.reconcile().begun().get(0), "{}");
+    world.cluster.succeed(world.reconcile().begun().getFirst(), "{}");
     world.reconcile();
 
     for (String label : List.of("other", "calico")) {
@@ -101,15 +101,15 @@ class ResourceSetPlannerTest {
     ResourceRef second = new ResourceRef();
     second.kind = "ConfigMap";
     second.name = "tuning";
-    set.getSpec().resources = List.of(set.getSpec().resources.get(0), second);
+    set.getSpec().resources = List.of(set.getSpec().resources.getFirst(), second);
     world.cluster.put(set);
 
     List<String> first = world.reconcile().begun();
     assertThat(first).singleElement().asString().endsWith("digest-1");
     if (succeeds) {
-      world.cluster.succeed(first.get(0), "{}");
+      world.cluster.succeed(first.getFirst(), "{}");
     } else {
-      world.cluster.stumble(first.get(0), "ApplyFailed", "no such kind");
+      world.cluster.stumble(first.getFirst(), "ApplyFailed", "no such kind");
     }
 
     assertThat(world.reconcile().begun()).singleElement().asString().endsWith("digest-2");
@@ -120,7 +120,7 @@ class ResourceSetPlannerTest {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
         set("Reconcile", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
-    world.cluster.succeed(world.reconcile().begun().get(0), "{}");
+    world.cluster.succeed(world.reconcile().begun().getFirst(), "{}");
     assertThat(world.reconcile().begun()).isEmpty();
     world.source("ConfigMap", "calico", "digest-2", "");
     assertThat(world.reconcile().begun()).singleElement().asString().endsWith("digest-2");
@@ -133,7 +133,7 @@ class ResourceSetPlannerTest {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
         set(strategy, "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
-    world.cluster.succeed(world.reconcile().begun().get(0), "{}");
+    world.cluster.succeed(world.reconcile().begun().getFirst(), "{}");
     world.reconcile();
     Map<String, String> annotations = new HashMap<>(Map.of(EtcdRestore.COUNT, "1"));
     // A restore that release 0.4 has run has no time.
@@ -171,7 +171,7 @@ class ResourceSetPlannerTest {
     Reconciliation result = world.reconcile();
     assertThat(result.begun()).hasSize(1);
     assertThat(problem()).isEqualTo("Cluster c1: not applied yet");
-    world.cluster.succeed(result.begun().get(0), "{}");
+    world.cluster.succeed(result.begun().getFirst(), "{}");
     world.reconcile();
     assertThat(reason()).isEqualTo("Applied");
     assertThat(applied("calico")).isTrue();
@@ -185,9 +185,9 @@ class ResourceSetPlannerTest {
     ResourceRef second = new ResourceRef();
     second.kind = "ConfigMap";
     second.name = "absent";
-    set.getSpec().resources = List.of(set.getSpec().resources.get(0), second);
+    set.getSpec().resources = List.of(set.getSpec().resources.getFirst(), second);
     world.cluster.put(set);
-    world.cluster.succeed(world.reconcile().begun().get(0), "{}");
+    world.cluster.succeed(world.reconcile().begun().getFirst(), "{}");
     world.reconcile();
     assertThat(reason()).isEqualTo("InternalError");
     assertThat(problem()).contains("ConfigMap absent does not exist");
@@ -258,7 +258,7 @@ class ResourceSetPlannerTest {
             .build());
     Reconciliation result = world.reconcile();
     assertThat(result.begun()).hasSize(1);
-    world.cluster.succeed(result.begun().get(0), "{}");
+    world.cluster.succeed(result.begun().getFirst(), "{}");
     assertThat(world.reconcile().begun()).isEmpty();
   }
 
@@ -278,7 +278,7 @@ class ResourceSetPlannerTest {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
         set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
-    String operation = world.reconcile().begun().get(0);
+    String operation = world.reconcile().begun().getFirst();
     world.cluster.fail(operation, "Invalid", "calico.yaml is no YAML");
     assertThat(world.reconcile().begun()).isEmpty();
     assertThat(Conditions.message(set().getStatus().conditions, "ResourcesApplied"))
@@ -297,7 +297,7 @@ class ResourceSetPlannerTest {
     ClusterResourceSet set =
         set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico");
     world.cluster.put(set);
-    world.cluster.stumble(world.reconcile().begun().get(0), "ApplyFailed", "no such kind");
+    world.cluster.stumble(world.reconcile().begun().getFirst(), "ApplyFailed", "no such kind");
     problem("Cluster c0: no such kind");
     // To name c1 instead would wake c0, which would name itself and wake c1, without end.
     assertThat(world.reconcile().isIdle()).isTrue();
@@ -311,7 +311,7 @@ class ResourceSetPlannerTest {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
         set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
-    world.cluster.succeed(world.reconcile().begun().get(0), "{}");
+    world.cluster.succeed(world.reconcile().begun().getFirst(), "{}");
     problem("Cluster c1: no such kind");
 
     world.reconcile();
@@ -324,7 +324,7 @@ class ResourceSetPlannerTest {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
         set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
-    world.cluster.stumble(world.reconcile().begun().get(0), "ApplyFailed", "no such kind");
+    world.cluster.stumble(world.reconcile().begun().getFirst(), "ApplyFailed", "no such kind");
     world.reconcile();
     assertThat(problem()).isEqualTo("Cluster c1: no such kind");
     world.cluster.delete(world.cluster());
@@ -338,11 +338,11 @@ class ResourceSetPlannerTest {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
         set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
-    String operation = world.reconcile().begun().get(0);
+    String operation = world.reconcile().begun().getFirst();
     world.cluster.stumble(operation, "UNREACHABLE", "no route");
     world.reconcile();
     ClusterResourceSet changed = set();
-    changed.getSpec().resources.get(0).name = "cilium";
+    changed.getSpec().resources.getFirst().name = "cilium";
     world.cluster.put(changed);
     assertThat(world.reconcile().transition().end()).containsExactly(operation);
     assertThat(problem()).startsWith("Cluster c1: ConfigMap cilium does not exist");
@@ -353,7 +353,7 @@ class ResourceSetPlannerTest {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
         set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
-    String operation = world.reconcile().begun().get(0);
+    String operation = world.reconcile().begun().getFirst();
     world.cluster.stumble(operation, "UNREACHABLE", "no route");
     world.reconcile();
     Cluster cluster = world.cluster();
@@ -364,7 +364,7 @@ class ResourceSetPlannerTest {
   }
 
   private boolean applied(String name) {
-    return binding().getSpec().bindings.get(0).resources.stream()
+    return binding().getSpec().bindings.getFirst().resources.stream()
         .filter(one -> one.name.equals(name))
         .findFirst()
         .orElseThrow()
@@ -400,7 +400,7 @@ class ResourceSetPlannerTest {
     world.source("ConfigMap", "calico", "digest-1", "");
     world.cluster.put(
         set("ApplyOnce", "{\"matchLabels\":{\"cni\":\"calico\"}}", "ConfigMap", "calico"));
-    world.cluster.succeed(world.reconcile().begun().get(0), "{}");
+    world.cluster.succeed(world.reconcile().begun().getFirst(), "{}");
     world.reconcile();
     world.cluster.delete(world.cluster());
     world.workers(DeletionStage.WORKERS, 0);

@@ -59,8 +59,8 @@ final class AgingWorkers {
   AgingWorkers(FleetWorld.Member member, List<String> images) {
     this.member = member;
     this.images = images;
-    hosts.add(new Host(now(), images.get(0)));
-    hosts.add(hosts.get(0));
+    hosts.add(new Host(now(), images.getFirst()));
+    hosts.add(hosts.getFirst());
   }
 
   Optional<String> findPin() {
@@ -144,11 +144,11 @@ final class AgingWorkers {
   }
 
   void repair() {
-    boot(hosts.get(0));
+    boot(hosts.getFirst());
   }
 
   private void boot(Host former) {
-    Host host = new Host(now(), findPin().orElse(images.get(0)));
+    Host host = new Host(now(), findPin().orElse(images.getFirst()));
     hosts.remove(former);
     hosts.add(host);
     boots.add(host);

@@ -176,9 +176,9 @@ class ChangeCausesTest {
 
   private void endPreflight(String result) {
     var cluster = canary.world.cluster;
-    String check = cluster.all(UpgradeCheck.class).get(0).getMetadata().getUid();
+    String check = cluster.all(UpgradeCheck.class).getFirst().getMetadata().getUid();
     cluster.succeed(
-        cluster.operations(check).get(0).id(),
+        cluster.operations(check).getFirst().id(),
         """
         {"findings":[{"check":"apis","result":"%s","message":"a removed API"}],"counts":{}}
         """

@@ -38,7 +38,7 @@ class CheckedStageTest {
     fleet.want("v2");
     fleet.pass(SOAK.dividedBy(2));
 
-    observe(List.of(new Finding(rules.get(0), known, "Pod a/b")));
+    observe(List.of(new Finding(rules.getFirst(), known, "Pod a/b")));
     fleet.pass(Duration.ofDays(1));
     assertThat(fleet.touched()).containsExactly("a1");
     assertThat(fleet.progress().message()).contains("WorkloadsHealthy");
@@ -55,7 +55,7 @@ class CheckedStageTest {
     canary.put(check);
     observe(List.of());
     fleet.want(FleetWorld.BAD);
-    observe(List.of(new Finding(rules.get(0), true, "Pod a/b")));
+    observe(List.of(new Finding(rules.getFirst(), true, "Pod a/b")));
 
     fleet.want("v3");
 

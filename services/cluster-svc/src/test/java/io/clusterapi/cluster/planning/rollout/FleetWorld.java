@@ -213,7 +213,7 @@ final class FleetWorld {
   }
 
   void publish(String image) {
-    images.add(0, image);
+    images.addFirst(image);
     settle();
   }
 

@@ -97,7 +97,7 @@ class RefreshTest {
     breakTheCanary();
     assertThat(fleet.progress().message()).contains("stopped in stage a", "spec.images.skip");
     assertThat(standing("a1").state()).isEqualTo(Standing.State.Failed);
-    assertThat(fleet.policy().getStatus().images.get(0).failed).containsExactly("i2-bad");
+    assertThat(fleet.policy().getStatus().images.getFirst().failed).containsExactly("i2-bad");
 
     fleet.publish("i3");
     fleet.pass(DAY);

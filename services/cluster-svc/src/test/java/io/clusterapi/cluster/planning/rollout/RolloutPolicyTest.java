@@ -85,7 +85,7 @@ class RolloutPolicyTest {
     assertThat(fleet.policy().getStatus().problems)
         .extracting(problem -> problem.reason)
         .containsOnly(broken.equals(SICK) ? "GateFailed" : "DeadlineExceeded");
-    fleet.editPolicy(policy -> policy.getSpec().stages.get(0).approval = Rollouts.MANUAL);
+    fleet.editPolicy(policy -> policy.getSpec().stages.getFirst().approval = Rollouts.MANUAL);
     fleet.members.values().forEach(RolloutPolicyTest::requirePreflight);
 
     fleet.want(cure);
@@ -165,7 +165,7 @@ class RolloutPolicyTest {
   @Test
   void anApprovalCountsForOneChangeOnly() {
     FleetWorld fleet = new FleetWorld(1, "a1", "a2", "a3");
-    fleet.editPolicy(policy -> policy.getSpec().stages.get(0).approval = Rollouts.MANUAL);
+    fleet.editPolicy(policy -> policy.getSpec().stages.getFirst().approval = Rollouts.MANUAL);
     fleet.want("v2");
     String seen = fleet.stage(0).changeToApprove;
     fleet.want("v3", "a3");
@@ -278,7 +278,7 @@ class RolloutPolicyTest {
   @Test
   void aClusterOutsideItsWindowTakesNoPlace() {
     FleetWorld fleet = new FleetWorld(1, "a1", "a2");
-    fleet.editPolicy(policy -> policy.getSpec().stages.get(0).maxConcurrent = null);
+    fleet.editPolicy(policy -> policy.getSpec().stages.getFirst().maxConcurrent = null);
     fleet
         .members
         .get("a1")
@@ -319,7 +319,7 @@ class RolloutPolicyTest {
   @Test
   void aFindingHoldsItsClusterAndFreesItsPlace() {
     FleetWorld fleet = new FleetWorld(1, "a1", "a2");
-    fleet.editPolicy(policy -> policy.getSpec().stages.get(0).maxConcurrent = null);
+    fleet.editPolicy(policy -> policy.getSpec().stages.getFirst().maxConcurrent = null);
     requirePreflight(fleet.members.get("a1"));
     fleet.want("v2", "a1");
     fleet.want("v2");
@@ -383,9 +383,9 @@ class RolloutPolicyTest {
 
   private static void endPreflight(FleetWorld fleet, String result) {
     var cluster = fleet.members.get("a1").world.cluster;
-    String check = cluster.all(UpgradeCheck.class).get(0).getMetadata().getUid();
+    String check = cluster.all(UpgradeCheck.class).getFirst().getMetadata().getUid();
     cluster.succeed(
-        cluster.operations(check).get(0).id(),
+        cluster.operations(check).getFirst().id(),
         """
         {"findings":[{"check":"budgets","result":"%s","message":"the budget of shop"}],"counts":{}}
         """

@@ -91,10 +91,10 @@ class LifecycleHooksTest {
   @Test
   void aFailedHookHoldsTheDeletionUntilTheClusterIsMarked() {
     register("a", "{}", "BeforeClusterDelete");
-    world.cluster.fail(create("").get(0), "TopologyFailed", "no templates");
+    world.cluster.fail(create("").getFirst(), "TopologyFailed", "no templates");
     world.cluster.delete(world.cluster());
     answer(
-        world.reconcile().begun().get(0),
+        world.reconcile().begun().getFirst(),
         new Answer("no answer within 10 s", "", Long.MAX_VALUE, null));
     world.reconcile();
     assertThat(Clusters.stage(world.cluster())).isEqualTo(DeletionStage.NONE);
@@ -112,9 +112,9 @@ class LifecycleHooksTest {
   @Test
   void aClusterIsMarkedOnceItsDeletionHookHasPassed() {
     register("a", "{}", "BeforeClusterDelete");
-    world.cluster.fail(create("").get(0), "TopologyFailed", "no templates");
+    world.cluster.fail(create("").getFirst(), "TopologyFailed", "no templates");
     world.cluster.delete(world.cluster());
-    String call = world.reconcile().begun().get(0);
+    String call = world.reconcile().begun().getFirst();
     assertThat(new PendingHooks(world.cluster()).allowsDeletion()).isFalse();
 
     answer(call, PASS);

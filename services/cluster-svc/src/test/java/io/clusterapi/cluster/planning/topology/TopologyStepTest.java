@@ -105,7 +105,7 @@ class TopologyStepTest {
   void aRefusalIsToldAndTriedAgainWhenSomethingChanged() {
     create();
     clusterClass();
-    String id = world.reconcile().begun().get(0);
+    String id = world.reconcile().begun().getFirst();
     world.cluster.fail(id, "TopologyFailed", "patch x, enabledIf: line 1: .a has no value");
     assertThat(world.reconcile().begun()).isEmpty();
     assertThat(world.reason("TopologyReconciled")).isEqualTo("ReconcileFailed");
@@ -118,7 +118,7 @@ class TopologyStepTest {
   void deletionWaitsUntilNothingIsBeingApplied() {
     create();
     clusterClass();
-    String id = world.reconcile().begun().get(0);
+    String id = world.reconcile().begun().getFirst();
     world.cluster.delete(world.cluster());
     world.reconcile();
     assertThat(Clusters.stage(world.cluster())).isEqualTo(DeletionStage.NONE);
@@ -139,7 +139,7 @@ class TopologyStepTest {
     healthCheck(1);
     applied(false);
     healthCheck(2);
-    String id = world.reconcile().begun().get(0);
+    String id = world.reconcile().begun().getFirst();
     assertThat(world.cluster.operation("uid-c1", id).orElseThrow().intent().request())
         .contains("MachineHealthCheck check was changed outside the topology");
   }
@@ -148,7 +148,7 @@ class TopologyStepTest {
   void aPlanThatOnlyATemplateCausedGivesTheClusterAStateToCarryItsReasons() {
     applied(false);
     world.source("AWSMachineTemplate", "worker", "2", "");
-    succeed(world.reconcile().begun().get(0), false);
+    succeed(world.reconcile().begun().getFirst(), false);
     assertThat(world.reconcile().begun()).isEmpty();
     assertThat(world.cluster().getMetadata().getAnnotations())
         .containsEntry(TopologyLabels.REVISION, "2");
@@ -186,7 +186,7 @@ class TopologyStepTest {
     List<String> begun = world.reconcile().begun();
 
     assertThat(begun).hasSize(1);
-    succeed(begun.get(0), false);
+    succeed(begun.getFirst(), false);
     assertThat(world.reconcile().begun()).isEmpty();
   }
 
@@ -202,7 +202,7 @@ class TopologyStepTest {
     List<String> begun = shared.reconcile(List.of(), List.of(ownerless), Set.of(), false).begun();
 
     assertThat(begun).singleElement().asString().startsWith("uid-aws/own-template/");
-    shared.succeed(begun.get(0), "");
+    shared.succeed(begun.getFirst(), "");
     assertThat(shared.reconcile().isIdle()).isTrue();
     Owner owner = new Owner("cluster.x-k8s.io/v1beta2", "ClusterClass", "aws", "uid-aws", false);
     shared.publish(template(Map.of(), List.of(owner)));
@@ -255,7 +255,7 @@ class TopologyStepTest {
   private void applied(boolean waits) {
     create();
     clusterClass();
-    succeed(world.reconcile().begun().get(0), waits);
+    succeed(world.reconcile().begun().getFirst(), waits);
     world.reconcile();
   }
 

@@ -38,7 +38,7 @@ class ManagementCertificateRenewer implements HealthIndicator {
             path ->
                 vertx.setPeriodic(
                     TICK.toMillis(),
-                    timer -> {
+                    _ -> {
                       if (Duration.between(checked, Instant.now()).abs().compareTo(INTERVAL) >= 0) {
                         vertx.executeBlocking(() -> renew(path));
                       }

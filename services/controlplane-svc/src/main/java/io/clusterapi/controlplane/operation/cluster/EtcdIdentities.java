@@ -56,7 +56,7 @@ final class EtcdIdentities {
     synchronized (identities) {
       Entry entry =
           identities.computeIfPresent(
-              cluster, (name, before) -> new Entry(before.identity(), before.madeAt(), now));
+              cluster, (_, before) -> new Entry(before.identity(), before.madeAt(), now));
       Iterator<Entry> oldest = identities.values().iterator();
       while (oldest.hasNext() && now - oldest.next().usedAt() > UNUSED.toNanos()) {
         oldest.remove();

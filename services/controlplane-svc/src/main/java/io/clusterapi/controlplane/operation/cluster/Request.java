@@ -21,7 +21,7 @@ public record Request(JsonNode json) {
   public static Request of(String request) {
     try {
       return new Request(Mapper.json().readTree(request));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw OperationFailure.terminal(
           "BadRequest", "internal error: the stored parameters of this operation cannot be parsed");
     }

@@ -45,7 +45,7 @@ class EtcdChecks implements WatchRequestListener {
         (uid, before) -> {
           if (check != null) {
             if (before != null && before.check().inDoubt() != check.inDoubt()) {
-              vertx.setTimer(1, timer -> run(cluster, uid, any -> true));
+              vertx.setTimer(1, _ -> run(cluster, uid, _ -> true));
             }
             return new Scheduled(check, before == null ? schedule(cluster, uid) : before.timer());
           }
@@ -63,7 +63,7 @@ class EtcdChecks implements WatchRequestListener {
     return vertx.setPeriodic(
         delay,
         EtcdCheck.INTERVAL.toMillis(),
-        timer -> {
+        _ -> {
           Instant place = next.getAndUpdate(at -> at.plus(EtcdCheck.INTERVAL));
           run(cluster, uid, check -> check.isDueAt(uid, place));
         });
@@ -71,7 +71,7 @@ class EtcdChecks implements WatchRequestListener {
 
   private void run(ClusterKey cluster, String uid, Predicate<EtcdCheck> due) {
     // Unlike get, this waits until a timer that fires at once has been entered.
-    Scheduled scheduled = byOwner.compute(uid, (key, present) -> present);
+    Scheduled scheduled = byOwner.compute(uid, (_, present) -> present);
     if (scheduled == null || !due.test(scheduled.check())) {
       return;
     }

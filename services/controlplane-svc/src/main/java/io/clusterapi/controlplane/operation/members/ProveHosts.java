@@ -88,7 +88,7 @@ class ProveHosts implements HostAdopter {
         nodes,
         controlPlane
             .filter(found -> !ControlPlaneSpecs.externalEtcd(found))
-            .map(any -> listMembers(visit, nodes)));
+            .map(_ -> listMembers(visit, nodes)));
   }
 
   private List<EtcdMember> listMembers(Visit visit, List<NodeObservation> nodes) {

@@ -52,7 +52,7 @@ class AwaitKubelets implements OperationHandler {
     throw OperationFailure.throttled(
         "KubeletsSilent",
         "Node "
-            + silent.get(0)
+            + silent.getFirst()
             + (silent.size() == 1 ? " has" : " and " + (silent.size() - 1) + " more have")
             + " not reported",
         AGAIN);

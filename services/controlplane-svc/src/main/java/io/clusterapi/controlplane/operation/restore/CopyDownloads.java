@@ -106,8 +106,8 @@ class CopyDownloads {
           .eventually(() -> places.release())
           .subscribe()
           .with(
-              sent -> response.end(),
-              failure -> {
+              _ -> response.end(),
+              _ -> {
                 if (response.headWritten()) {
                   response.reset();
                 } else {

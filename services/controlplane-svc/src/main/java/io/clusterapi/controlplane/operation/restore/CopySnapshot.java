@@ -127,7 +127,7 @@ class CopySnapshot implements OperationHandler {
         });
 
     SnapshotCopy copy = new SnapshotCopy(url, HexFormat.of().formatHex(key), manifest.sha256());
-    made.add(0, ClusterSecrets.ofValue(request.scope(), name, copy.text()));
+    made.addFirst(ClusterSecrets.ofValue(request.scope(), name, copy.text()));
     var facts =
         new RestoreMemory.Copy(now.toEpochMilli(), source.revision(), source.kubeSystemUID());
     return new OperationResult(Mapper.json().writeValueAsString(facts), made);

@@ -146,7 +146,7 @@ class SucceedOriginal implements OperationHandler {
       SnapshotArchive archive, String cluster, String id) throws IOException {
     try {
       return Optional.of(archive.manifest(cluster, id));
-    } catch (SealException | NoSuchFileException unreadable) {
+    } catch (SealException | NoSuchFileException _) {
       return Optional.empty();
     }
   }

@@ -236,7 +236,7 @@ public class SnapshotStores {
                 callTimeout),
             requests,
             Optional.ofNullable(s3.prefix));
-      } catch (PemException e) {
+      } catch (PemException _) {
         throw unusable("spec.s3.caBundle must contain PEM certificates");
       }
     }

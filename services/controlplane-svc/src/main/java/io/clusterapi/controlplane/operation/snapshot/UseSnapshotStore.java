@@ -128,7 +128,7 @@ class UseSnapshotStore implements OperationHandler {
     try {
       // An earlier try may have finished.
       return verified(archive, request.cluster(), id);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       archive.delete(request.cluster(), id);
     }
     for (CertificatePurpose purpose : ClusterCertificates.needed(false)) {

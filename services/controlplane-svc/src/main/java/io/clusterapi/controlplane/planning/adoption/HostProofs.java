@@ -82,7 +82,7 @@ public final class HostProofs {
    * @param published the CAs that the cluster gives to joining Nodes
    */
   public static <T> boolean isCurrentTrust(List<T> stored, List<T> published, boolean rotating) {
-    return rotating ? published.contains(stored.get(0)) : stored.containsAll(published);
+    return rotating ? published.contains(stored.getFirst()) : stored.containsAll(published);
   }
 
   private YoungerHost prove(YoungerHost host) {
@@ -94,7 +94,7 @@ public final class HostProofs {
                   + " The instance may still join; if it has not joined after 20 minutes, remove it"
               : "several Nodes have this instance's providerID. Delete the stale Nodes");
     }
-    NodeObservation node = found.get(0);
+    NodeObservation node = found.getFirst();
     if (!node.kubeletVersion().startsWith("v") || !Semver.isValid(node.kubeletVersion())) {
       throw new Refused("Node %s reports no version. Check its kubelet".formatted(node.name()));
     }
@@ -147,7 +147,7 @@ public final class HostProofs {
             : node.unschedulable() && hasLeftEtcd(node);
     return leaving
         ? Optional.of(Fate.LEAVING)
-        : Optional.of(Fate.CORDONED).filter(any -> node.unschedulable());
+        : Optional.of(Fate.CORDONED).filter(_ -> node.unschedulable());
   }
 
   /** The names prove nothing unless the members are named after their Nodes. */

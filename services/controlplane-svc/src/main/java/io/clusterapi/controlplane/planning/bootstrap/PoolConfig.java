@@ -120,7 +120,7 @@ final class PoolConfig {
     KubeadmConfig config = scope.object();
     Optional<Credentials> authority = certificates.get(CertificatePurpose.CLUSTER_CA);
     Optional<TokenKey> key = authority.flatMap(found -> TokenKey.ensure(found, scope));
-    authority.ifPresent(found -> scope.conditions().setCertificatesAvailable());
+    authority.ifPresent(_ -> scope.conditions().setCertificatesAvailable());
     boolean withToken = TokenUpkeep.needed(config.getSpec());
     Optional<String> waiting =
         scope.version().isEmpty()

@@ -26,13 +26,13 @@ final class RenderedSpec {
   /** The spec to render while the declared one is held. */
   static Optional<KubeadmConfigSpec> findHeld(PoolInstancesDesired pool, BootstrapScope scope) {
     return find(scope)
-        .filter(any -> PoolSettings.isHeld(pool.getMeta().getAnnotations(), scope.object()))
+        .filter(_ -> PoolSettings.isHeld(pool.getMeta().getAnnotations(), scope.object()))
         .map(
             secret -> {
               try {
                 return Mapper.json()
                     .readValue(ClusterSecrets.readValue(secret), KubeadmConfigSpec.class);
-              } catch (JsonProcessingException e) {
+              } catch (JsonProcessingException _) {
                 throw new PkiException(
                     "Secret "
                         + Metadata.name(secret)

@@ -65,7 +65,7 @@ public record TokenKey(Credentials authority, Optional<Secret> secret) {
 
   /** Changes when a token must be created again. It is no secret. */
   public String id() {
-    return authority.trustId() + secret.map(own -> "/" + ChildNames.token(value())).orElse("");
+    return authority.trustId() + secret.map(_ -> "/" + ChildNames.token(value())).orElse("");
   }
 
   boolean isNewerThanToken(BootstrapScope scope) {

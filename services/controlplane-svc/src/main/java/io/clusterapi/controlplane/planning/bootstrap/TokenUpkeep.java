@@ -53,7 +53,7 @@ public final class TokenUpkeep {
     // A machine that has its data and its Node needs no key.
     Optional<TokenKey> key =
         authority
-            .filter(any -> !scope.joined() || !MachineConfigs.hasData(scope.object()))
+            .filter(_ -> !scope.joined() || !MachineConfigs.hasData(scope.object()))
             .flatMap(found -> TokenKey.ensure(found, scope));
     Optional<Operation> running = Optional.empty();
     for (Operation creation : scope.operations(CREATE)) {

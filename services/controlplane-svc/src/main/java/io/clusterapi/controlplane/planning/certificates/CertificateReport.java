@@ -94,7 +94,7 @@ public record CertificateReport(Map<String, Instant> ends) {
   private static Optional<Instant> findEnd(Supplier<Optional<Instant>> reader) {
     try {
       return reader.get();
-    } catch (PkiException unreadable) {
+    } catch (PkiException _) {
       return Optional.empty();
     }
   }

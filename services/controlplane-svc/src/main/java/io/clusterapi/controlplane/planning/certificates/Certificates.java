@@ -67,7 +67,7 @@ public final class Certificates {
           .sharedNamed(Secret.class, secret)
           .map(ClusterSecrets::read)
           .map(Credentials::trustId);
-    } catch (PkiException unreadable) {
+    } catch (PkiException _) {
       return Optional.empty();
     }
   }

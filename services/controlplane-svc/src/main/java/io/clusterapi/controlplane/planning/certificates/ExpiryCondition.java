@@ -130,7 +130,7 @@ final class ExpiryCondition {
 
   private void set(ControlPlaneReason reason, List<String> lines) {
     if (status.conditions.stream().noneMatch(known -> reason.name().equals(known.getReason()))) {
-      scope.because(new Note(reason, lines.get(0)));
+      scope.because(new Note(reason, lines.getFirst()));
       // The transition time tells since when this reason applies.
       status.conditions = Conditions.remove(status.conditions, CONDITION);
     }

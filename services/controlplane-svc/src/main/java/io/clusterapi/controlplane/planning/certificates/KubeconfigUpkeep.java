@@ -158,7 +158,7 @@ public final class KubeconfigUpkeep {
         return AT_ONCE;
       }
       return AdminKubeconfig.renewAt(kubeconfig).map(Instant::toEpochMilli).orElse(NEVER);
-    } catch (PkiException unreadable) {
+    } catch (PkiException _) {
       // Our own kubeconfig is damaged.
       return AT_ONCE;
     }
@@ -187,7 +187,7 @@ public final class KubeconfigUpkeep {
                   secret ->
                       AdminKubeconfig.follows(ClusterSecrets.readValue(secret), authority.get()))
               .isPresent();
-    } catch (PkiException unreadable) {
+    } catch (PkiException _) {
       return false;
     }
   }

@@ -443,7 +443,7 @@ final class ControlPlaneConditions {
     if (!Conditions.isTrue(status.conditions, "CertificatesAvailable")) {
       problems.add("Control plane certificates are not available");
     }
-    health.quorumProblem().filter(problem -> stacked).ifPresent(problems::add);
+    health.quorumProblem().filter(_ -> stacked).ifPresent(problems::add);
     if (!isServed(health)) {
       problems.add(
           "There are no Machines with healthy control plane components, at least 1 required");

@@ -229,7 +229,7 @@ final class ControlPlaneHealth {
       }
       if (!lines.isEmpty()) {
         names
-            .computeIfAbsent(String.join("", lines), text -> new ArrayList<>())
+            .computeIfAbsent(String.join("", lines), _ -> new ArrayList<>())
             .add(machine.name());
       }
     }

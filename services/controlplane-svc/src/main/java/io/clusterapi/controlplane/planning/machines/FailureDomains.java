@@ -29,7 +29,7 @@ public final class FailureDomains {
                             machines,
                             name,
                             machine -> !machine.deleting() && upToDate.test(machine)))
-                .thenComparingLong(name -> count(machines, name, machine -> true))
+                .thenComparingLong(name -> count(machines, name, _ -> true))
                 .thenComparing(Comparator.naturalOrder()))
         .orElse("");
   }
@@ -52,7 +52,7 @@ public final class FailureDomains {
             Comparator.<ControlPlaneMachine>comparingInt(
                     machine -> known.contains(machine.failureDomain()) ? 1 : 0)
                 .thenComparingLong(
-                    machine -> -count(machines, machine.failureDomain(), other -> true))
+                    machine -> -count(machines, machine.failureDomain(), _ -> true))
                 .thenComparing(ControlPlaneMachine::createdAt)
                 .thenComparing(ControlPlaneMachine::name))
         .orElseThrow();

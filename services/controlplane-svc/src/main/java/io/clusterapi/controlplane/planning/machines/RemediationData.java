@@ -36,7 +36,7 @@ public record RemediationData(String machine, Instant time, int retryCount) {
               json.path("machine").asText(),
               Instant.parse(json.path("timestamp").asText()),
               json.path("retryCount").asInt()));
-    } catch (JsonProcessingException | DateTimeParseException e) {
+    } catch (JsonProcessingException | DateTimeParseException _) {
       return Optional.empty();
     }
   }

@@ -60,7 +60,7 @@ public record UpToDate(Map<String, List<String>> differences) {
   /** The same with some of the differences. */
   UpToDate only(Predicate<String> counts) {
     Map<String, List<String>> some = new HashMap<>(differences);
-    some.replaceAll((name, lines) -> lines.stream().filter(counts).toList());
+    some.replaceAll((_, lines) -> lines.stream().filter(counts).toList());
     return new UpToDate(some);
   }
 
@@ -100,13 +100,13 @@ public record UpToDate(Map<String, List<String>> differences) {
     machine
         .config()
         .filter(config -> !comparable(config.getSpec()).equals(wantedConfig))
-        .ifPresent(config -> found.add(OTHER_CONFIG));
+        .ifPresent(_ -> found.add(OTHER_CONFIG));
     ContractVersionedObjectReference template =
         controlPlane.getSpec().machineTemplate.spec.infrastructureRef;
     String wanted = wantedTemplate(controlPlane);
     template(machine)
         .filter(used -> !used.equals(wanted))
-        .ifPresent(used -> found.add(template.kind + " is not up-to-date"));
+        .ifPresent(_ -> found.add(template.kind + " is not up-to-date"));
     if (CertificateExpiry.needsReplacement(controlPlane, machine, memory, now)) {
       found.add(EXPIRING);
     }

@@ -122,7 +122,7 @@ public final class Defragmentation {
   }
 
   private static void begin(Pass pass, ControlPlaneScope scope) {
-    String member = pass.remaining().get(0);
+    String member = pass.remaining().getFirst();
     ObjectNode request = scope.request();
     request.set("nodes", Mapper.json().valueToTree(EtcdMembers.nodes(scope.machines())));
     request.put("member", member).put("forAlarm", pass.forAlarm());

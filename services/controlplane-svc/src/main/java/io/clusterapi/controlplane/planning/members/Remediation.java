@@ -237,8 +237,8 @@ public final class Remediation {
     Instant failedAt = unhealthySince(machine).filter(scope.now()::isAfter).orElse(scope.now());
     return replacementOf(machine)
         .filter(last -> failedAt.isBefore(last.time().plus(minHealthyPeriod(scope))))
-        .filter(last -> scope.upToDate().test(machine))
-        .filter(last -> InPlaceOrder.find(ControlPlaneMachine.annotations(machine)).isEmpty());
+        .filter(_ -> scope.upToDate().test(machine))
+        .filter(_ -> InPlaceOrder.find(ControlPlaneMachine.annotations(machine)).isEmpty());
   }
 
   private static Optional<Instant> unhealthySince(ControlPlaneMachine machine) {

@@ -268,7 +268,7 @@ public final class Scaling {
             // An extension that holds back other Machines must not delay a renewal or a rotation.
             machine -> InPlaceUpdater.exists(scope.snapshot()) && upToDate.needsNewHost(machine),
             machine -> !upToDate.test(machine),
-            machine -> true);
+            _ -> true);
     for (Predicate<ControlPlaneMachine> preference : preferences) {
       List<ControlPlaneMachine> candidates = machines.stream().filter(preference).toList();
       if (!candidates.isEmpty()) {

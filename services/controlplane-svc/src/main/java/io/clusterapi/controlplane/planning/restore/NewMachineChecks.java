@@ -19,7 +19,7 @@ final class NewMachineChecks {
 
   static Optional<Progress> findMissingEtcdutl(RestoreScope scope) {
     return EtcdImages.findMissingEtcdutl(Mapper.toTree(scope.specToBoot()))
-        .filter(problem -> !scope.waives(EtcdRestoreSpec.ETCDUTL))
+        .filter(_ -> !scope.waives(EtcdRestoreSpec.ETCDUTL))
         .map(problem -> problem + " " + Restores.describeWaiver(EtcdRestoreSpec.ETCDUTL))
         .map(problem -> Progress.stalled("EtcdutlMissing", problem + describeUnusedEdit(scope)));
   }

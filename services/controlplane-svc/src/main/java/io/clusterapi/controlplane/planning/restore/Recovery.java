@@ -97,7 +97,7 @@ final class Recovery {
     return scope
         .cluster()
         .endpoint()
-        .filter(any -> applies(scope))
+        .filter(_ -> applies(scope))
         .map(endpoint -> AdminKubeconfig.server(endpoint.getHost(), endpoint.getPort()));
   }
 

@@ -47,7 +47,7 @@ final class SnapshotReadability {
   static void rememberVerified(SnapshotScope scope) {
     scope
         .findStore()
-        .filter(store -> scope.status().keyID != null)
+        .filter(_ -> scope.status().keyID != null)
         .ifPresent(
             store ->
                 scope.remember(SnapshotReading.NONE.withStore(version(store)).withAt(scope.now())));

@@ -98,7 +98,7 @@ record SnapshotSeries(
     Duration grace = EtcdSnapshotScheduleSpec.grace(every());
     return newest(EtcdSnapshots::isReady)
         .map(taken -> EtcdSnapshots.time(taken).plus(every()))
-        .or(() -> newest(any -> true).map(EtcdSnapshots::time))
+        .or(() -> newest(_ -> true).map(EtcdSnapshots::time))
         .map(due -> due.plus(grace));
   }
 

@@ -188,7 +188,7 @@ public final class SnapshotStoreController implements Controller<SnapshotStore> 
     try {
       return Optional.of(SealKeys.parse(text).ids())
           .filter(ids -> ids.size() <= SnapshotStoreStatus.MOST_KEYS);
-    } catch (SealException e) {
+    } catch (SealException _) {
       return Optional.empty();
     }
   }

@@ -136,7 +136,7 @@ public final class Rotations {
         seen.addAll(live.trustedIds());
       }
       return before.follow(seen, live);
-    } catch (PkiException unreadable) {
+    } catch (PkiException _) {
       return before;
     }
   }

@@ -55,7 +55,7 @@ class EtcdChecksTest {
   void onlyAChangeOrAFailureReachesThePlanner() {
     // On one event loop, the timers fire in this order, and none before the last is set.
     vertx.runOnContext(
-        start -> {
+        _ -> {
           request("withdrawn").observe(CLUSTER, "withdrawn", Map.of());
           List.of("same", "changed", "silent").forEach(this::request);
         });

@@ -50,7 +50,7 @@ class CopyDownloadsTest {
       nodes.add(connect(downloads, COPY));
       assertThat(nodes.get(i).getResponseCode()).isEqualTo(200);
     }
-    nodes.remove(0).disconnect();
+    nodes.removeFirst().disconnect();
     for (HttpURLConnection node : nodes) {
       try (InputStream copy = node.getInputStream()) {
         assertThat(Arrays.mismatch(copy.readAllBytes(), content)).isNegative();

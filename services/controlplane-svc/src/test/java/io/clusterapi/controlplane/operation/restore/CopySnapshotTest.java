@@ -91,7 +91,7 @@ class CopySnapshotTest {
             secret ->
                 secret.getMetadata().getName()
                     + " of "
-                    + secret.getMetadata().getOwnerReferences().get(0).getUid())
+                    + secret.getMetadata().getOwnerReferences().getFirst().getUid())
         .containsExactly("restore-r of r", "c1-sa of kcp");
     assertThat(ClusterSecrets.read((Secret) result.writes().get(1))).isEqualTo(SA);
     assertThat(Files.readAllBytes(copyFile())).hasSize(544).isNotEqualTo(new byte[544]);

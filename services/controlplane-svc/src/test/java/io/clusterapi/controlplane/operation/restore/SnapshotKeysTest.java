@@ -100,7 +100,7 @@ class SnapshotKeysTest {
     assertThatThrownBy(
             () ->
                 SucceedOriginal.succeed(
-                    new Request(request), own(NEW), archive, (endpoint, key) -> false))
+                    new Request(request), own(NEW), archive, (_, _) -> false))
         .hasMessageContaining("If you supplied that Secret");
   }
 

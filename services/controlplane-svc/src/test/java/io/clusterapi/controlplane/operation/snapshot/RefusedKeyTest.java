@@ -110,7 +110,7 @@ class RefusedKeyTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {ResourceStore.class},
-            (proxy, method, arguments) ->
+            (_, _, arguments) ->
                 Uni.createFrom()
                     .item(
                         arguments[2] instanceof String

@@ -23,7 +23,7 @@ class TransferPlacesTest {
   void aNamespaceGetsHalfOfThePlacesAndAFailureFreesItsPlace() {
     assertThat(Stream.of("a", "a", "a", "a", "b", "b", "c", "d").map(this::starts))
         .containsExactly(true, true, true, false, true, true, true, false);
-    running.get(0).completeExceptionally(new IOException());
+    running.getFirst().completeExceptionally(new IOException());
     assertThat(starts("d")).isTrue();
   }
 

@@ -66,11 +66,11 @@ class AccessGrantTest {
   @Test
   void aRefusalIsFinalAndNoFinalizerKeepsIt() {
     create("g", "kim");
-    AccessGrant kept = Mapper.copy(table.all(AccessGrant.class).get(0), AccessGrant.class);
+    AccessGrant kept = Mapper.copy(table.all(AccessGrant.class).getFirst(), AccessGrant.class);
     kept.addFinalizer("example.com/for-ever");
     table.update(kept);
     initialize();
-    table.update(Mapper.copy(table.all(AccessGrant.class).get(0), AccessGrant.class));
+    table.update(Mapper.copy(table.all(AccessGrant.class).getFirst(), AccessGrant.class));
     cluster.play();
     assertThat(cluster.done).doesNotContain(AccessGrantController.SIGN);
 
@@ -83,7 +83,7 @@ class AccessGrantTest {
   void aHeldGrantIsNotSigned() {
     initialize();
     create("g", "kim");
-    AccessGrant held = Mapper.copy(table.all(AccessGrant.class).get(0), AccessGrant.class);
+    AccessGrant held = Mapper.copy(table.all(AccessGrant.class).getFirst(), AccessGrant.class);
     held.getMetadata().setAnnotations(Map.of(Orders.HELD, "true"));
     table.update(held);
     cluster.play();

@@ -61,8 +61,8 @@ class KubeProxySyncTest {
     annotate(Map.of());
     cluster.table.settle();
     assertThat(begun()).hasSize(1);
-    assertThat(begun().get(0).request()).contains("\"version\":\"v1.35.4\"");
-    cluster.table.retrying(begun().get(0), "refused by a policy");
+    assertThat(begun().getFirst().request()).contains("\"version\":\"v1.35.4\"");
+    cluster.table.retrying(begun().getFirst(), "refused by a policy");
     annotate(Map.of(Labels.SKIP_KUBE_PROXY, ""));
     cluster.table.settle();
     assertThat(begun()).as("given up").isEmpty();

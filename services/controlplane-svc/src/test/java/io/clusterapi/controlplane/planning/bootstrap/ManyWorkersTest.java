@@ -113,7 +113,7 @@ class ManyWorkersTest {
             .setTemplate(reference("KubeadmConfigTemplate", "workers"))
             .setVersion("v1.34.0")
             .build();
-    return new BootstrapCommands.Prepare().apply(command, cluster).get(0);
+    return new BootstrapCommands.Prepare().apply(command, cluster).getFirst();
   }
 
   private static KubeadmConfig config(String name) {

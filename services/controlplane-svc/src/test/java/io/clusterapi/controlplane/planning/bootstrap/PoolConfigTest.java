@@ -200,8 +200,8 @@ class PoolConfigTest {
             ChildNames.child("mp-token-key", 10, Metadata.uid(config()), TokenKey.SECRET),
             "random");
     cluster.put(own);
-    cluster.succeed(begun.get(0), "{}");
-    String creation = List.copyOf(cluster.reconcile().begun()).get(0);
+    cluster.succeed(begun.getFirst(), "{}");
+    String creation = List.copyOf(cluster.reconcile().begun()).getFirst();
     cluster.succeed(
         creation, "{\"authority\":\"" + new TokenKey(authority, Optional.of(own)).id() + "\"}");
     cluster.reconcile();
@@ -291,7 +291,7 @@ class PoolConfigTest {
   void anExpiredTokenIsReportedWhileNoNewOneCanBeMade() {
     cluster.advance(PoolConfig.RENEWAL);
     cluster.stumble(
-        cluster.reconcile().begun().get(0), "Unreachable", "the API server does not answer");
+        cluster.reconcile().begun().getFirst(), "Unreachable", "the API server does not answer");
     cluster.reconcile();
     assertThat(Conditions.isTrue(config().getStatus().conditions, "Ready")).isTrue();
 

@@ -133,7 +133,7 @@ class StandaloneMachinesTest {
   void aMachineThatLostItsOwnerKeepsItsMemberAndGetsNoSuccessor() {
     play();
     MachineDesired orphan =
-        MachineDesired.newBuilder(table.views(MachineDesired.class).get(0)).build();
+        MachineDesired.newBuilder(table.views(MachineDesired.class).getFirst()).build();
     orphan.getMeta().setOwners(List.of());
     table.see("Machine", orphan.getMeta().getName(), orphan);
     for (int hour = 0; hour < 3; hour++) {

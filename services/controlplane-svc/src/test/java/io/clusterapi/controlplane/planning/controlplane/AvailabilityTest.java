@@ -184,7 +184,7 @@ class AvailabilityTest {
     }
     assertThat(message(cluster, "Available")).contains("still answers").doesNotContain("restore");
 
-    WorkloadObserved link = cluster.table.views(WorkloadObserved.class).get(0);
+    WorkloadObserved link = cluster.table.views(WorkloadObserved.class).getFirst();
     cluster.table.see(
         "Cluster", "c1", WorkloadObserved.newBuilder(link).setConnected(false).build());
     cluster.table.settle();

@@ -96,7 +96,7 @@ class ControlPlaneStepsTest {
     cluster.table.settle();
     run(cluster, Certificates.GENERATE);
     cluster.table.settle();
-    CreateMachine asked = (CreateMachine) cluster.table.commands.get(0);
+    CreateMachine asked = (CreateMachine) cluster.table.commands.getFirst();
     KubeadmConfig config =
         (KubeadmConfig) cluster.table.objects().get("KubeadmConfig/" + asked.getName());
     assertThat(config.getStatus().dataSecretName).isEqualTo(asked.getName());

@@ -133,7 +133,7 @@ class FailedRenewalTest extends HoldFixture {
     cluster.rejected.addAll(added);
     cluster.publishMachines();
     cluster.play();
-    return added.get(0);
+    return added.getFirst();
   }
 
   private void pass(Duration time) {

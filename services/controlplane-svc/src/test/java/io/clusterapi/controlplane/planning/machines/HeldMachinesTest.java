@@ -72,17 +72,17 @@ class HeldMachinesTest {
     cluster.table.now = cluster.table.now.plusSeconds(60);
     cluster.play();
 
-    assertReplaced(List.of(old.get(0), failed.name()));
+    assertReplaced(List.of(old.getFirst(), failed.name()));
   }
 
   @Test
   void aMachineThatTheQuorumCanSpareGoesFirst() {
     start(3);
 
-    delete(old.get(0));
+    delete(old.getFirst());
     cluster.play(1, () -> assertThat(hold(0)).isEmpty());
 
-    assertThat(cluster.done).containsSubsequence("terminate " + old.get(0), "CreateMachine");
+    assertThat(cluster.done).containsSubsequence("terminate " + old.getFirst(), "CreateMachine");
   }
 
   /** etcd admits no member while one is down, so the dead one must not wait for the held one. */
@@ -107,8 +107,8 @@ class HeldMachinesTest {
   @Test
   void aDeadLastMachineSaysWhatToDoAndIsReplacedOnceItIsRepaired() {
     start(1);
-    cluster.dead.add(old.get(0));
-    delete(old.get(0));
+    cluster.dead.add(old.getFirst());
+    delete(old.getFirst());
     cluster.play();
     assertThat(hold(0))
         .as("while the API server answers")
@@ -127,14 +127,14 @@ class HeldMachinesTest {
   @Test
   void anUnreachableLastMachineGoesWhenTheUserRemovesItsHook() {
     start(1);
-    WorkloadObserved link = cluster.table.views(WorkloadObserved.class).get(0);
+    WorkloadObserved link = cluster.table.views(WorkloadObserved.class).getFirst();
     cluster.table.see(
         "Cluster", "c1", WorkloadObserved.newBuilder(link).setConnected(false).build());
-    delete(old.get(0));
+    delete(old.getFirst());
     cluster.play();
     assertThat(hold(0)).contains("EtcdRestore", "remove its annotation " + Labels.KCP_HOOK);
 
-    cluster.machines.get(old.get(0)).annotations.remove(Labels.KCP_HOOK);
+    cluster.machines.get(old.getFirst()).annotations.remove(Labels.KCP_HOOK);
     cluster.play();
 
     assertThat(cluster.machines).isEmpty();
@@ -178,7 +178,7 @@ class HeldMachinesTest {
   private FakeMachine holdTheOnlyMachine() {
     start(1);
     cluster.stuck = true;
-    delete(old.get(0));
+    delete(old.getFirst());
     cluster.play();
     assertThat(cluster.machines).hasSize(2);
     return cluster.machines.values().stream()
@@ -193,7 +193,7 @@ class HeldMachinesTest {
   }
 
   private String hold(int index) {
-    return cluster.table.views(ControlPlaneMachinesObserved.class).get(0).getMachines().stream()
+    return cluster.table.views(ControlPlaneMachinesObserved.class).getFirst().getMachines().stream()
         .filter(report -> report.getName().equals(old.get(index)))
         .flatMap(report -> report.getConditions().stream())
         .filter(condition -> condition.getType().equals("Deleting"))

@@ -32,7 +32,7 @@ class DefragmentationTest {
     assertThat(cluster.defragmented).as("without a schedule").isEmpty();
 
     schedule();
-    String snapshot = Metadata.uid(cluster.table.all(EtcdSnapshot.class).get(0));
+    String snapshot = Metadata.uid(cluster.table.all(EtcdSnapshot.class).getFirst());
     cluster.table.apply(
         new Effect.Begin(
             new OperationIntent("take", snapshot, "take", "", "{}"),
@@ -55,7 +55,7 @@ class DefragmentationTest {
   void aScheduleWaitsForHealthAndForARollout() throws IOException {
     start(3);
     cluster.fragmented.addAll(names);
-    cluster.dead.add(names.get(0));
+    cluster.dead.add(names.getFirst());
     cluster.publishMachines();
     schedule();
     pass(10);
@@ -76,7 +76,7 @@ class DefragmentationTest {
     List.of("operation", "plan").forEach(cluster::act);
     assertThat(running()).hasSize(1);
 
-    cluster.dead.add(names.get(0));
+    cluster.dead.add(names.getFirst());
     cluster.markTheDead();
     cluster.table.settle();
 
@@ -98,12 +98,12 @@ class DefragmentationTest {
   void aFullEtcdIsCuredWithoutAScheduleSoThatADeadMemberCanBeReplaced() {
     start(3);
     cluster.full = true;
-    cluster.dead.add(names.get(0));
+    cluster.dead.add(names.getFirst());
     cluster.markTheDead();
     pass(0);
 
     assertThat(cluster.full).isFalse();
-    assertThat(cluster.members).hasSize(3).doesNotContain(names.get(0));
+    assertThat(cluster.members).hasSize(3).doesNotContain(names.getFirst());
     assertThat(message("EtcdClusterHealthy")).isEmpty();
   }
 
@@ -144,7 +144,7 @@ class DefragmentationTest {
     cluster.full = true;
     cluster.table.now = cluster.table.now.plus(EtcdCheck.INTERVAL);
     List.of("check", "plan", "operation", "plan").forEach(cluster::act);
-    return running().get(0);
+    return running().getFirst();
   }
 
   private void start(int replicas) {

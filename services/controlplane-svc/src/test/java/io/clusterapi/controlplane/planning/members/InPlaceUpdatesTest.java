@@ -73,7 +73,7 @@ class InPlaceUpdatesTest {
     start(0);
     edit("first");
     cluster.play();
-    String first = findOrdered().get(0).name();
+    String first = findOrdered().getFirst().name();
     edit("second");
     cluster.play();
 
@@ -231,7 +231,7 @@ class InPlaceUpdatesTest {
     cluster.handsOver = true;
     edit("first");
     cluster.play();
-    String broken = findOrdered().get(0).name();
+    String broken = findOrdered().getFirst().name();
     cluster.dead.add(broken);
     cluster.markTheDead();
 
@@ -317,7 +317,7 @@ joinConfiguration:
     int updates = 0;
     for (cluster.play(); !findOrdered().isEmpty() && updates < 10; cluster.play()) {
       assertThat(findOrdered()).hasSize(1);
-      FakeCluster.FakeMachine machine = findOrdered().get(0);
+      FakeCluster.FakeMachine machine = findOrdered().getFirst();
       InPlaceOrder order =
           InPlaceOrder.find(Metadata.annotations(config(machine.name()))).orElseThrow();
       machine.annotations.putAll(

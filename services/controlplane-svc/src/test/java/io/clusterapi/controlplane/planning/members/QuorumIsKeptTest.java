@@ -40,7 +40,7 @@ class QuorumIsKeptTest {
     // Any replicas, any Machine being deleted, any member failing, missing or learning
     cluster.change(spec -> spec.replicas = 1 + 2 * random.nextInt(3));
     cluster.machines.values().stream()
-        .filter(machine -> random.nextInt(3) == 0)
+        .filter(_ -> random.nextInt(3) == 0)
         .forEach(machine -> machine.deletedAt = cluster.table.now);
     cluster.publishMachines();
     Set<String> healthy = new HashSet<>();
@@ -58,7 +58,7 @@ class QuorumIsKeptTest {
     boolean learner = random.nextInt(4) == 0;
     Set<String> voters = new HashSet<>(members);
     if (learner) {
-      voters.remove(members.get(members.size() - 1));
+      voters.remove(members.getLast());
     }
     boolean quorate =
         voters.stream().filter(healthy::contains).count() >= EtcdQuorum.votes(voters.size());
@@ -79,7 +79,7 @@ class QuorumIsKeptTest {
         keeps(members, healthy, victim);
         assertThat(quorate).isTrue();
         // Beside a learner nothing changes but that it goes.
-        assertThat(!learner || victim.equals(members.get(members.size() - 1))).isTrue();
+        assertThat(!learner || victim.equals(members.getLast())).isTrue();
       }
     }
     for (SpecificRecord command : cluster.table.commands) {
@@ -105,7 +105,7 @@ class QuorumIsKeptTest {
   private static String etcd(List<String> members, boolean learner, boolean quorate) {
     ObjectNode result = Mapper.json().createObjectNode();
     result.put("quorate", quorate);
-    result.put("leader", members.get(0));
+    result.put("leader", members.getFirst());
     ArrayNode list = result.putArray("members");
     for (int i = 0; i < members.size(); i++) {
       list.addObject()

@@ -117,7 +117,7 @@ class RemediationTest {
     play(cluster);
     assertThat(cluster.members).hasSize(3).contains(victim);
 
-    cluster.table.retrying(successorChecks(cluster).get(0).intent(), "ami-1 is gone");
+    cluster.table.retrying(successorChecks(cluster).getFirst().intent(), "ami-1 is gone");
     play(cluster);
     assertThat(said(cluster, victim).getReason()).isEqualTo("RemediationDeferred");
     assertThat(said(cluster, victim).getMessage())
@@ -266,7 +266,7 @@ class RemediationTest {
   void noMachineIsReplacedWhileEtcdWouldLoseItsQuorum() {
     FakeCluster cluster = grown(3);
     List<String> names = List.copyOf(cluster.machines.keySet());
-    cluster.dead.add(names.get(0));
+    cluster.dead.add(names.getFirst());
     String sick = mark(cluster, 1);
     play(cluster);
     assertThat(cluster.machines).containsOnlyKeys(names);
@@ -284,7 +284,7 @@ class RemediationTest {
     FakeCluster cluster = grown(3);
     List<String> names = List.copyOf(cluster.machines.keySet());
     mark(cluster, 1);
-    cluster.dead.add(names.get(0));
+    cluster.dead.add(names.getFirst());
     play(cluster);
     assertThat(deleted(cluster)).isEmpty();
   }
@@ -315,7 +315,7 @@ class RemediationTest {
     play(cluster);
     assertThat(cluster.machines).hasSize(4);
     List<FakeMachine> joined = cluster.machines.values().stream().filter(m -> m.joined).toList();
-    String sick = joined.get(0).name();
+    String sick = joined.getFirst().name();
     cluster.sick.add(sick);
     cluster.publishMachines();
     play(cluster);
@@ -355,7 +355,7 @@ class RemediationTest {
     assertThat(first.getAnnotations()).containsKey(Labels.REMEDIATION_FOR);
     cluster.table.now = cluster.table.now.plus(Duration.ofHours(1));
     cluster.table.settle();
-    assertThat(cluster.table.commands.get(cluster.table.commands.size() - 1))
+    assertThat(cluster.table.commands.getLast())
         .isInstanceOfSatisfying(
             CreateMachine.class,
             again -> {
@@ -371,7 +371,7 @@ class RemediationTest {
     mark(cluster, 0);
     mark(cluster, 1);
     deleteNext(cluster);
-    String first = deleted(cluster).get(0);
+    String first = deleted(cluster).getFirst();
     while (cluster.machines.containsKey(first)) {
       cluster.table.settle();
       cluster.act("operation");

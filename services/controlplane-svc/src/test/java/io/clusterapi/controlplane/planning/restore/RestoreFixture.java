@@ -104,7 +104,7 @@ abstract class RestoreFixture {
     assertThat(restore(name).getStatus().phase).isEqualTo("Refused");
     assertThat(cluster.machines)
         .containsOnlyKeys(old)
-        .allSatisfy((key, machine) -> assertThat(machine.deletedAt).isNull());
+        .allSatisfy((_, machine) -> assertThat(machine.deletedAt).isNull());
   }
 
   void runUntil(String name, String operation) {
@@ -113,7 +113,7 @@ abstract class RestoreFixture {
   }
 
   void run(String name) {
-    create(name, spec -> {});
+    create(name, _ -> {});
     cluster.play();
   }
 

@@ -37,7 +37,7 @@ class RestoreTest extends RestoreFixture {
     cluster.play(seed, () -> {});
     assertThat(cluster.machines).as("nothing starts by itself").containsOnlyKeys(old);
 
-    create("r", spec -> {});
+    create("r", _ -> {});
     cluster.play(seed, () -> {});
 
     assertRestored("r", 1);
@@ -62,7 +62,7 @@ class RestoreTest extends RestoreFixture {
 
   @Test
   void aHeldRestoreStopsNoSnapshotAndRunsAfterItsReleaseDaysLater() {
-    create("r", spec -> {});
+    create("r", _ -> {});
     annotateHold("r", "true");
     cluster.play();
     pass(Duration.ofDays(2));
@@ -209,7 +209,7 @@ class RestoreTest extends RestoreFixture {
   void aSilentKubeletHoldsTheRestoreForFiveMinutesAndIsNamed() {
     runUntil("r", Restores.AWAIT_KUBELETS);
     cluster.table.retrying(
-        cluster.table.operations(Metadata.uid(restore("r"))).get(0).intent(),
+        cluster.table.operations(Metadata.uid(restore("r"))).getFirst().intent(),
         "Node w has not reported");
     assertThat(Metadata.annotations(cluster.controlPlane()))
         .containsEntry(EtcdRestore.IN_PROGRESS, "r");
@@ -328,7 +328,7 @@ class RestoreTest extends RestoreFixture {
 
   @Test
   void anEtcdWithoutQuorumIsNotAskedForALastSnapshot() {
-    addStore(intent -> {});
+    addStore(_ -> {});
     cluster.stalled.add(STORE_OPERATION);
     old.stream().limit(2).forEach(cluster.vanished::add);
     cluster.publishMachines();

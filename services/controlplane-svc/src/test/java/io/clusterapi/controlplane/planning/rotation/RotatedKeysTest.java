@@ -90,7 +90,7 @@ class RotatedKeysTest {
   @Test
   void theKubeconfigFollowsAnAuthorityThatARestoreBringsBack() {
     rotateTo("Retire");
-    table.update(ClusterSecrets.withCredentials(secret("c1-ca"), writer.known.get(CA).get(0)));
+    table.update(ClusterSecrets.withCredentials(secret("c1-ca"), writer.known.get(CA).getFirst()));
     cluster.play();
     assertThat(KubeconfigUpkeep.followsAuthority(table)).as("while it still works").isFalse();
 

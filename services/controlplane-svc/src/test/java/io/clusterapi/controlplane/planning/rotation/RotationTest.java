@@ -66,7 +66,7 @@ class RotationTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
   void eachPhaseReplacesTheControlPlaneAndTheLastWaitsForTheUser(int seed) {
-    create("r", spec -> {});
+    create("r", _ -> {});
     play(seed);
 
     assertThat(describe("r")).isEqualTo("Switch Ready PhaseReached");
@@ -94,7 +94,7 @@ class RotationTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 6, 7, 9})
   void anUndoAtAnyMomentEndsWithTheOldCredentials(int joins) {
-    create("r", spec -> {});
+    create("r", _ -> {});
     cluster.play(
         joins,
         () -> {
@@ -113,7 +113,7 @@ class RotationTest {
   @Test
   void anOldNodeHoldsThePhaseAndIsNamed() {
     showWorker("lonely", 100);
-    create("r", spec -> {});
+    create("r", _ -> {});
     play(0);
 
     assertThat(describe("r")).isEqualTo("Trust Reconciling Trust");
@@ -131,14 +131,14 @@ class RotationTest {
   @Test
   void workersBecomeDueOnlyAfterTheSecondOfTheNewestNode() {
     Map<Set<String>, Long> joined = new HashMap<>();
-    create("r", spec -> {});
+    create("r", _ -> {});
     cluster.play(
         0,
         () ->
             showWorker(
                 "young",
                 joined.computeIfAbsent(
-                    Set.copyOf(cluster.machines.keySet()), changed -> table.now.getEpochSecond())));
+                    Set.copyOf(cluster.machines.keySet()), _ -> table.now.getEpochSecond())));
 
     String due = Metadata.annotations(cluster.controlPlane()).get(CredentialRotation.WORKERS_AFTER);
     assertThat(Instant.parse(due).getEpochSecond()).isGreaterThan(Collections.max(joined.values()));
@@ -183,7 +183,7 @@ class RotationTest {
   @Test
   void aSuppliedAuthorityIsRotatedOnlyToASuppliedOne() {
     table.update(new SecretBuilder(secret("c1-proxy")).withType("kubernetes.io/tls").build());
-    create("generated", spec -> {});
+    create("generated", _ -> {});
     CredentialRotationSpec.Replacement mine = new CredentialRotationSpec.Replacement();
     mine.target = "FrontProxyCA";
     mine.secretName = "mine";
@@ -228,7 +228,7 @@ class RotationTest {
   void aSecondRotationWaitsAndARunningOneOutlivesItsDeletion() {
     create("a", spec -> spec.advanceTo = "Trust");
     table.settle();
-    create("b", spec -> {});
+    create("b", _ -> {});
     play(0);
     table.delete("CredentialRotation/a");
     play(0);
@@ -241,7 +241,7 @@ class RotationTest {
   void aRefusedRotationStaysRefusedWhenTheCauseIsGone() {
     Secret generated = secret("c1-proxy");
     table.update(new SecretBuilder(generated).withType("kubernetes.io/tls").build());
-    create("r", spec -> {});
+    create("r", _ -> {});
     play(0);
     table.update(new SecretBuilder(secret("c1-proxy")).withType(generated.getType()).build());
     edit("r", spec -> spec.advanceTo = "Retire");
@@ -254,7 +254,7 @@ class RotationTest {
   void aRotationWaitsAMinuteForItsClustersRecordAndNeverHitsALaterCluster() {
     ClusterDesired desired = table.view(ClusterDesired.class).orElseThrow();
     table.retract(ClusterDesired.class, "Cluster", "c1");
-    create("r", spec -> {});
+    create("r", _ -> {});
     table.settle();
     assertThat(describe("r")).isEqualTo("Checking Reconciling ClusterNotFound");
 
@@ -279,7 +279,7 @@ class RotationTest {
     young.table.create(newRotation("r"));
     young.play();
 
-    assertThat(Progress.of(young.table.all(CredentialRotation.class).get(0).getStatus()).reason())
+    assertThat(Progress.of(young.table.all(CredentialRotation.class).getFirst().getStatus()).reason())
         .isEqualTo("ClusterNotReady");
   }
 
@@ -374,7 +374,7 @@ class RotationTest {
           signer ->
               assertThat(trusted)
                   .as("%s", purpose)
-                  .allMatch(other -> other.contains(signer.get(0))));
+                  .allMatch(other -> other.contains(signer.getFirst())));
     }
   }
 

@@ -31,7 +31,7 @@ class SnapshotOutcomesTest {
         .isEqualTo(Progress.stalled("StoreUnavailable", "it is full"));
 
     shared.advance(Duration.ofMinutes(1));
-    shared.succeed(shared.reconcile().begun().get(0), "{}");
+    shared.succeed(shared.reconcile().begun().getFirst(), "{}");
     shared.reconcile();
     assertThat(Progress.of(shared.get(SnapshotStore.class, "main").getStatus()).isReady()).isTrue();
     assertThat(shared.reconcile().isIdle()).isTrue();
@@ -53,7 +53,7 @@ class SnapshotOutcomesTest {
   void aStoreThatStopsAnsweringStallsAtItsSecondFailure() {
     TestCluster shared = new TestCluster(new ControlPlaneService(), "default", "");
     shared.put(object(SnapshotStore.class, STORE));
-    shared.succeed(shared.reconcile().begun().get(0), "{}");
+    shared.succeed(shared.reconcile().begun().getFirst(), "{}");
     Duration wait = Duration.between(shared.now(), shared.reconcile().nextWake().orElseThrow());
     assertThat(wait).isLessThanOrEqualTo(Duration.ofMinutes(5));
 
@@ -80,7 +80,7 @@ class SnapshotOutcomesTest {
 
   private static void failOperationOf(HasMetadata object, TestCluster cluster) {
     cluster.letWordsWait();
-    cluster.fail(cluster.reconcile().begun().get(0), "StoreUnavailable", "it is full");
+    cluster.fail(cluster.reconcile().begun().getFirst(), "StoreUnavailable", "it is full");
     cluster.reconcile(
         List.of(), List.copyOf(cluster.operations(Metadata.uid(object))), Set.of(), false);
     cluster.reconcile();

@@ -121,7 +121,7 @@ class SnapshotPlanningTest {
     storeFails = true;
     pass(100);
     assertThat(reason()).isEqualTo("SnapshotFailed");
-    assertThat(health()).isEqualTo(new SnapshotHealth(Optional.of(tries.get(0)), true, true));
+    assertThat(health()).isEqualTo(new SnapshotHealth(Optional.of(tries.getFirst()), true, true));
     assertThat(snapshots())
         .filteredOn(EtcdSnapshots::hasEnded)
         .extracting(taken -> taken.getStatus().phase)
@@ -173,7 +173,7 @@ class SnapshotPlanningTest {
   @Test
   void theSnapshotsOfAnEarlierClusterWithThisNameNeverExpire() {
     schedule();
-    EtcdSnapshot earlier = Mapper.copy(snapshots().get(0), EtcdSnapshot.class);
+    EtcdSnapshot earlier = Mapper.copy(snapshots().getFirst(), EtcdSnapshot.class);
     earlier.getStatus().clusterUID = "earlier";
     table.update(earlier);
     table.now = table.now.plusSeconds(1);
@@ -187,7 +187,7 @@ class SnapshotPlanningTest {
     cluster.delete(DeletionStage.CONTROL_PLANE);
     pass(1);
     assertThat(snapshots()).hasSize(1);
-    table.delete(PlanningTable.id(snapshots().get(0)));
+    table.delete(PlanningTable.id(snapshots().getFirst()));
     pass(1);
     assertThat(snapshots()).isEmpty();
     assertThat(files).hasSize(1);
@@ -203,7 +203,7 @@ class SnapshotPlanningTest {
     storeFails = true;
     table.delete("EtcdSnapshot/second");
     pass(2);
-    assertThat(EtcdSnapshots.describe(snapshots().get(0)))
+    assertThat(EtcdSnapshots.describe(snapshots().getFirst()))
         .contains("set spec.deletionPolicy to Retain");
     storeFails = false;
     pass(1);
@@ -216,7 +216,7 @@ class SnapshotPlanningTest {
     byHand("mine", ", deletionPolicy: Delete");
     create(EtcdRestore.class, "r", "clusterName: c1, snapshotName: mine");
     table.delete("EtcdSnapshot/mine");
-    ResourcePlan<EtcdSnapshot> plan = new EtcdSnapshotController().plan(snapshots().get(0), table);
+    ResourcePlan<EtcdSnapshot> plan = new EtcdSnapshotController().plan(snapshots().getFirst(), table);
     assertThat(plan.effects()).isEmpty();
     assertThat(plan.next().getFinalizers()).isNotEmpty();
     assertThat(Progress.of(plan.next().getStatus()).isReady()).isTrue();
@@ -228,7 +228,7 @@ class SnapshotPlanningTest {
     byHand("mine", "");
     pass(20);
     assertThat(tries).hasSize(4);
-    assertThat(Progress.of(snapshots().get(0).getStatus()).isStalled()).isTrue();
+    assertThat(Progress.of(snapshots().getFirst().getStatus()).isStalled()).isTrue();
     assertThat(health().failed()).isTrue();
   }
 
@@ -236,7 +236,7 @@ class SnapshotPlanningTest {
   void aSnapshotWithoutItsStoreWaitsAndThenFails() {
     table.delete("SnapshotStore/main");
     byHand("mine", "");
-    assertThat(snapshots().get(0).getStatus().phase).isEqualTo("Pending");
+    assertThat(snapshots().getFirst().getStatus().phase).isEqualTo("Pending");
     pass(15);
     assertThat(snapshots())
         .singleElement()
@@ -250,7 +250,7 @@ class SnapshotPlanningTest {
   void aManagedControlPlaneIsRefused() {
     changeCluster(desired -> desired.getControlPlaneRef().setKind("AWSManagedControlPlane"));
     byHand("mine", "");
-    assertThat(Progress.of(snapshots().get(0).getStatus()).reason()).isEqualTo("NotSupported");
+    assertThat(Progress.of(snapshots().getFirst().getStatus()).reason()).isEqualTo("NotSupported");
   }
 
   private void changeCluster(Consumer<ClusterDesired> change) {

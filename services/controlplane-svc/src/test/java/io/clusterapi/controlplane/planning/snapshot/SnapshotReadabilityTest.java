@@ -46,7 +46,7 @@ class SnapshotReadabilityTest {
 
   @Test
   void aSnapshotOfAnEarlierReleaseLearnsItsKey() {
-    String read = verify("").get(0);
+    String read = verify("").getFirst();
     cluster.succeed(read, "{\"keyID\": \"lost\"}");
     assertThat(cluster.reconcile().begun()).isEmpty();
     assertThat(taken().getStatus().keyID).isEqualTo("lost");
@@ -150,7 +150,7 @@ class SnapshotReadabilityTest {
   private String begun(String action) {
     List<String> begun = cluster.reconcile().begun();
     assertThat(begun).singleElement().asString().endsWith(action);
-    return begun.get(0);
+    return begun.getFirst();
   }
 
   private void showStore(Progress progress, String... keys) {

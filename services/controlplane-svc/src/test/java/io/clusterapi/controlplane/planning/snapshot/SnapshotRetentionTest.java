@@ -37,7 +37,7 @@ class SnapshotRetentionTest {
     for (int i = 0; i < 50; i++) {
       minute += 1 + random.nextInt(random.nextInt(5) == 0 ? 9_000 : 70);
       boolean fails = random.nextInt(3) == 0;
-      stored.add(0, snapshot(minute, fails ? "Failed" : "Ready"));
+      stored.addFirst(snapshot(minute, fails ? "Failed" : "Ready"));
       Set<Integer> promised = new TreeSet<>(Set.of(minute));
       if (!fails) {
         verified.add(minute);
@@ -54,7 +54,7 @@ class SnapshotRetentionTest {
   void aRunningSnapshotAndThoseOfTheLastThreeUpgradesStay() {
     List<EtcdSnapshot> stored = new ArrayList<>(List.of(snapshot(0, "Running")));
     for (int minute = 1; minute <= 6; minute++) {
-      stored.add(0, snapshot(minute, "Ready"));
+      stored.addFirst(snapshot(minute, "Ready"));
     }
     stored.subList(2, 6).forEach(taken -> beforeUpgrade(taken, "v1." + Metadata.name(taken)));
     assertThat(minutes(SnapshotRetention.expired(stored, null))).containsExactly(5, 1);

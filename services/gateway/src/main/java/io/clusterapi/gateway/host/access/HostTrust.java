@@ -69,7 +69,7 @@ record HostTrust(
     Optional<String> name = firstValue(headers, names);
     if (name.isEmpty()
         || !proxies.vouchFor(chain)
-        || !(proxyNames.isEmpty() || proxyNames.contains(Subject.of(chain.get(0)).name()))) {
+        || !(proxyNames.isEmpty() || proxyNames.contains(Subject.of(chain.getFirst()).name()))) {
       return Optional.empty();
     }
     List<String> all = new ArrayList<>();
@@ -89,7 +89,7 @@ record HostTrust(
     if (!clients.vouchFor(chain)) {
       return Optional.empty();
     }
-    Subject subject = Subject.of(chain.get(0));
+    Subject subject = Subject.of(chain.getFirst());
     return subject.name().isBlank()
         ? Optional.empty()
         : Optional.of(
@@ -126,7 +126,7 @@ record HostTrust(
           extra
               .computeIfAbsent(
                   Impersonation.decodeExtraKey(name.substring(prefix.length())),
-                  key -> new ArrayList<>())
+                  _ -> new ArrayList<>())
               .add(header.getValue());
         }
       }

@@ -51,7 +51,7 @@ public final class HostAdmission implements WriteReview {
   }
 
   private static AdmissionObjects watchAll(String plural) {
-    return new AdmissionObjects(Resource.all(GROUP, plural), any -> true);
+    return new AdmissionObjects(Resource.all(GROUP, plural), _ -> true);
   }
 
   public void start() {
@@ -130,8 +130,8 @@ public final class HostAdmission implements WriteReview {
                     .validate(
                         Policies.match(policyObjects, bindings, request.target()).toList(), request)
                     .compose(
-                        accepted -> webhooks.validate(Webhooks.of(validating).toList(), request)))
-        .compose(accepted -> quotas.charge(limiting, change));
+                        _ -> webhooks.validate(Webhooks.of(validating).toList(), request)))
+        .compose(_ -> quotas.charge(limiting, change));
   }
 
   private Future<AdmissionRequest> toRequest(Change change) {

@@ -53,7 +53,7 @@ final class Policies {
                 policies
                     .find(binding.at("/spec/policyName").asText())
                     .filter(
-                        policy ->
+                        _ ->
                             Matching.matchResources(binding.at("/spec/matchResources"), target)
                                 .isPresent())
                     .flatMap(
@@ -67,7 +67,7 @@ final class Policies {
   Future<Void> validate(List<Match> matches, AdmissionRequest request) {
     Future<Void> result = Future.succeededFuture();
     for (Match match : matches) {
-      result = result.compose(accepted -> validate(match, request));
+      result = result.compose(_ -> validate(match, request));
     }
     return result;
   }
@@ -82,7 +82,7 @@ final class Policies {
     Future<JsonNode> namespace = readNamespace(match, request);
     return Future.all(found, namespace)
         .compose(
-            both ->
+            _ ->
                 cel.run(
                     request,
                     sent,

@@ -55,13 +55,13 @@ final class Quotas {
   Future<Void> charge(List<String> quotas, Change change) {
     Future<Void> result = Future.succeededFuture();
     for (String quota : quotas) {
-      result = result.compose(before -> readCharged(quota, change).mapEmpty());
+      result = result.compose(_ -> readCharged(quota, change).mapEmpty());
     }
     if (!change.call().isDryRun()) {
       for (String quota : quotas) {
         result =
             result.compose(
-                before ->
+                _ ->
                     charges.runFuture(path(quota, change), () -> charge(quota, change, ATTEMPTS)));
       }
     }

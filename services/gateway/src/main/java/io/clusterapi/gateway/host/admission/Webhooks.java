@@ -77,7 +77,7 @@ final class Webhooks {
     Future<Void> result = Future.succeededFuture();
     for (JsonNode webhook : webhooks) {
       Future<?> verdict = invoke(webhook, request, false);
-      result = result.compose(accepted -> verdict.mapEmpty());
+      result = result.compose(_ -> verdict.mapEmpty());
     }
     return result;
   }

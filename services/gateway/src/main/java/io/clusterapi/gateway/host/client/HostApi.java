@@ -143,9 +143,9 @@ public final class HostApi {
   public Future<ObjectNode> review(String path, ObjectNode review) {
     CompletableFuture<Answer> shared =
         reviews.computeIfAbsent(
-            review, first -> send("POST", path, review).toCompletionStage().toCompletableFuture());
+            review, _ -> send("POST", path, review).toCompletionStage().toCompletableFuture());
     return Future.fromCompletionStage(
-            shared.whenComplete((answer, failure) -> reviews.remove(review, shared)),
+            shared.whenComplete((_, _) -> reviews.remove(review, shared)),
             vertx.getOrCreateContext())
         .compose(
             answer ->
@@ -200,7 +200,7 @@ public final class HostApi {
       LOG.log(code == 404 ? Logger.Level.INFO : Logger.Level.WARN, problem);
     }
     if (refused) {
-      context.runOnContext(now -> listener.onRefused(code, problem));
+      context.runOnContext(_ -> listener.onRefused(code, problem));
     }
   }
 
@@ -221,17 +221,17 @@ public final class HostApi {
 
     @Override
     public void onChanged(ObjectNode object) {
-      context.runOnContext(now -> listener.onChanged(object));
+      context.runOnContext(_ -> listener.onChanged(object));
     }
 
     @Override
     public void onDeleted(ObjectNode object) {
-      context.runOnContext(now -> listener.onDeleted(object));
+      context.runOnContext(_ -> listener.onDeleted(object));
     }
 
     @Override
     public void onListed() {
-      context.runOnContext(now -> listener.onListed());
+      context.runOnContext(_ -> listener.onListed());
     }
 
     @Override

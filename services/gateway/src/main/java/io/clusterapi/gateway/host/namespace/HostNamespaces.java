@@ -168,8 +168,8 @@ public final class HostNamespaces implements NamespaceSource {
 
   @Override
   public void recordUse(String namespace, Owner owner) {
-    if (uses.computeIfAbsent(namespace, any -> ConcurrentHashMap.newKeySet()).add(owner)) {
-      api.context().runOnContext(now -> updateCopy(namespace));
+    if (uses.computeIfAbsent(namespace, _ -> ConcurrentHashMap.newKeySet()).add(owner)) {
+      api.context().runOnContext(_ -> updateCopy(namespace));
     }
   }
 
@@ -199,9 +199,9 @@ public final class HostNamespaces implements NamespaceSource {
               updating.add(namespace);
               forwarding
                   .send(call)
-                  .compose(answer -> vertx.timer(RETRY_MILLIS))
+                  .compose(_ -> vertx.timer(RETRY_MILLIS))
                   .onComplete(
-                      waited -> {
+                      _ -> {
                         updating.remove(namespace);
                         updateCopy(namespace);
                       });
@@ -291,7 +291,7 @@ public final class HostNamespaces implements NamespaceSource {
             answer -> {
               if (answer.code() >= 500) {
                 vertx.setTimer(
-                    RETRY_MILLIS, id -> deleteCopy(namespace, exists(namespace) ? null : copy));
+                    RETRY_MILLIS, _ -> deleteCopy(namespace, exists(namespace) ? null : copy));
               }
             });
   }

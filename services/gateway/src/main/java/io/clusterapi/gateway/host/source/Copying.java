@@ -93,7 +93,7 @@ final class Copying {
                                     .show(
                                         kubeconfig.get(),
                                         TextRedaction.redact(failure.getMessage()))
-                                    .transform(shown -> Future.failedFuture(failure))
+                                    .transform(_ -> Future.failedFuture(failure))
                                 : Future.failedFuture(failure)));
   }
 
@@ -128,7 +128,7 @@ final class Copying {
               if (replace) {
                 // The users of the old object get the new one, so they must not hold the old.
                 return sendDeletion(source, optionsFor(existing).put("gracePeriodSeconds", 0), side)
-                    .compose(deleted -> create.get());
+                    .compose(_ -> create.get());
               }
               if (existing.isOriginal()) {
                 // Somebody has just created this object, and it is not the gateway's to change.

@@ -126,9 +126,9 @@ public final class HostSources {
     Promise<Void> done = Promise.promise();
     api.context()
         .runOnContext(
-            now ->
+            _ ->
                 importCertificates(namespace, cluster)
-                    .onComplete(result -> caller.runOnContext(back -> done.handle(result))));
+                    .onComplete(result -> caller.runOnContext(_ -> done.handle(result))));
     return done.future();
   }
 
@@ -145,7 +145,7 @@ public final class HostSources {
     ofClusters.replace(reservation, wanted);
     vertx.setTimer(
         RESERVATION_MILLIS,
-        over -> {
+        _ -> {
           ofClusters.replace(reservation, Set.of());
           replaceReferences(reservation, Set.of());
         });
@@ -163,7 +163,7 @@ public final class HostSources {
                   imports.add(
                       copying
                           .importFromHost(source, false)
-                          .recover(lost -> copying.importFromHost(source, false)));
+                          .recover(_ -> copying.importFromHost(source, false)));
                 }
               }
               return Future.all(imports).mapEmpty();
@@ -204,7 +204,7 @@ public final class HostSources {
       case AWAITING_WATCH, BACKING_OFF ->
           vertx.setTimer(
               state.pause().toMillis(),
-              over -> {
+              _ -> {
                 if (state.equals(progress.get(source))) {
                   advance(source, Event.PAUSE_ENDED);
                 }
@@ -334,7 +334,7 @@ public final class HostSources {
           Kubeconfig.ofCluster(
               object.at("/metadata/namespace").asText(), object.at("/metadata/name").asText())) {
         Source source = kubeconfig.source();
-        Set<Kubeconfig> shown = refusalsShown.computeIfAbsent(source, any -> new HashSet<>());
+        Set<Kubeconfig> shown = refusalsShown.computeIfAbsent(source, _ -> new HashSet<>());
         boolean changed =
             exists && KubeconfigCondition.isShown(object, kubeconfig)
                 ? shown.add(kubeconfig)

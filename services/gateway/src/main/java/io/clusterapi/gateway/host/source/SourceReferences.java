@@ -17,10 +17,10 @@ final class SourceReferences {
     if (sources.equals(before)) {
       return Set.of();
     }
-    byObject.compute(object, (key, old) -> sources.isEmpty() ? null : sources);
+    byObject.compute(object, (_, _) -> sources.isEmpty() ? null : sources);
     sources.forEach(source -> counts.merge(source, 1, Integer::sum));
     before.forEach(
-        source -> counts.computeIfPresent(source, (key, count) -> count == 1 ? null : count - 1));
+        source -> counts.computeIfPresent(source, (_, count) -> count == 1 ? null : count - 1));
     Set<Source> affected = new HashSet<>(sources);
     affected.addAll(before);
     return affected;

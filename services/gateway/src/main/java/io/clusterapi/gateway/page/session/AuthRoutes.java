@@ -39,7 +39,7 @@ final class AuthRoutes {
               HttpServerRequest request = context.request();
               Future.succeededFuture()
                   .compose(
-                      now -> {
+                      _ -> {
                         SameOrigin.check(request);
                         return handler.apply(request);
                       })

@@ -43,14 +43,14 @@ public record CommandLineSettings(
     List<X509Certificate> external = read(externalCa);
     return external.isEmpty()
         ? Signers.find(chain, read(ownCa))
-        : Signers.find(chain, external).or(() -> Optional.of(external.get(0)));
+        : Signers.find(chain, external).or(() -> Optional.of(external.getFirst()));
   }
 
   /** A file that is being replaced is no reason to fail: the client can name the CA itself. */
   private static List<X509Certificate> read(Optional<Path> file) {
     try {
       return file.isEmpty() ? List.of() : Pem.certificates(TextFiles.read(file.get()));
-    } catch (IOException | PemException e) {
+    } catch (IOException | PemException _) {
       return List.of();
     }
   }

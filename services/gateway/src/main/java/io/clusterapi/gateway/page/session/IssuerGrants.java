@@ -306,7 +306,7 @@ final class IssuerGrants {
   private <T> T parse(ObjectNode body, Parser<T> parser, String what) {
     try {
       return parser.parse(JSONObjectUtils.parse(body.toString()));
-    } catch (ParseException | IllegalArgumentException e) {
+    } catch (ParseException | IllegalArgumentException _) {
       // Not the library's message, which may quote a token.
       LOG.warnf("%s has sent a malformed %s", issuer.issuer(), what);
       throw ApiFailure.unavailable(1, "The identity provider has sent a malformed " + what + ".");
@@ -317,7 +317,7 @@ final class IssuerGrants {
     RequestOptions options =
         http.prepare(HttpMethod.valueOf(message.getMethod().name()), message.getURI())
             .putHeader("Accept", "application/json");
-    message.getHeaderMap().forEach((name, values) -> options.putHeader(name, values.get(0)));
+    message.getHeaderMap().forEach((name, values) -> options.putHeader(name, values.getFirst()));
     return http.send(options, message.getBody() == null ? null : Buffer.buffer(message.getBody()))
         .map(whole -> Answer.parse(whole.code(), whole.body().getBytes(), List.of()))
         .recover(failure -> Future.failedFuture(reportSilence(failure.getMessage())));

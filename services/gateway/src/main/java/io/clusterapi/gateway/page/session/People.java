@@ -59,7 +59,7 @@ final class People {
                 .put("user", user.name())
                 .put("displayName", profile.displayName())
                 .put("email", profile.email()))
-        .onSuccess(stored -> remember(user, REWRITE));
+        .onSuccess(_ -> remember(user, REWRITE));
   }
 
   /** The people with this user name, display name or email address. */

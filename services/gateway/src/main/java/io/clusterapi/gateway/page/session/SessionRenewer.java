@@ -140,13 +140,13 @@ record SessionRenewer(
                 attempt < STORE_ATTEMPTS
                     ? vertx
                         .timer(STORE_RETRY_MILLIS)
-                        .compose(due -> store(secret, claim, next, attempt + 1))
+                        .compose(_ -> store(secret, claim, next, attempt + 1))
                     : Future.failedFuture(failure));
   }
 
   /** If the row stays, it is never confirmed again, and the next attempt removes it. */
   private Future<Optional<Row>> end(Secret secret, User user) {
     ended.accept(user);
-    return tickets.take(secret).transform(done -> Future.succeededFuture(Optional.empty()));
+    return tickets.take(secret).transform(_ -> Future.succeededFuture(Optional.empty()));
   }
 }

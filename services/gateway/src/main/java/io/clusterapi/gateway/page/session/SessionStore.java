@@ -87,7 +87,7 @@ final class SessionStore {
         .take(secret)
         .map(
             ended -> {
-              ended.ifPresent(ticket -> remember(secret, Optional.empty()));
+              ended.ifPresent(_ -> remember(secret, Optional.empty()));
               return ended;
             });
   }
@@ -95,7 +95,7 @@ final class SessionStore {
   /** Makes this gateway read each session again at its next use. */
   void recheckAll() {
     synchronized (cached) {
-      cached.replaceAll((key, known) -> new Checked(known.row(), Instant.EPOCH));
+      cached.replaceAll((_, known) -> new Checked(known.row(), Instant.EPOCH));
     }
   }
 
@@ -132,7 +132,7 @@ final class SessionStore {
       next =
           vertx
               .timer(OTHER_GATEWAY_MILLIS)
-              .compose(due -> tickets.find(secret))
+              .compose(_ -> tickets.find(secret))
               .map(read -> remember(secret, read));
     } else {
       return Future.failedFuture(
@@ -152,9 +152,9 @@ final class SessionStore {
     CompletableFuture<Optional<Row>> other = renewing.putIfAbsent(key, own);
     if (other == null) {
       Future.succeededFuture()
-          .compose(now -> renewer.orElseThrow().renew(secret, row))
+          .compose(_ -> renewer.orElseThrow().renew(secret, row))
           .map(current -> rememberOutcome(secret, current))
-          .andThen(done -> renewing.remove(key))
+          .andThen(_ -> renewing.remove(key))
           .onComplete(own::complete, own::completeExceptionally);
     }
     return Future.fromCompletionStage(other == null ? own : other, vertx.getOrCreateContext());
@@ -178,13 +178,13 @@ final class SessionStore {
     return known == null
         ? read
         : read.timeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-            .otherwise(outage -> remember(secret, known.row()));
+            .otherwise(_ -> remember(secret, known.row()));
   }
 
   /** The row after a renewal overrides the cache, also if the database has gone back in time. */
   private Optional<Row> rememberOutcome(Secret secret, Optional<Row> row) {
     synchronized (cached) {
-      cached.computeIfPresent(keyOf(secret), (key, known) -> known.row().isEmpty() ? known : null);
+      cached.computeIfPresent(keyOf(secret), (_, known) -> known.row().isEmpty() ? known : null);
       return remember(secret, row);
     }
   }

@@ -50,7 +50,7 @@ public final class Sessions implements SessionUsers {
     return readSecret(request)
         .map(
             secret ->
-                store.end(secret).onSuccess(ended -> ended.ifPresent(any -> COOKIE.clear(request))))
+                store.end(secret).onSuccess(ended -> ended.ifPresent(_ -> COOKIE.clear(request))))
         .orElseGet(() -> Future.succeededFuture(Optional.empty()));
   }
 

@@ -37,7 +37,7 @@ record SignIn(
   private static final String CALLBACK = "/auth/oidc/callback";
 
   void mount(Router router) {
-    route(router, HttpMethod.GET, "/auth/methods", request -> listMethods());
+    route(router, HttpMethod.GET, "/auth/methods", _ -> listMethods());
     route(router, HttpMethod.POST, "/auth/links", this::createLink);
     route(router, HttpMethod.POST, SESSION, this::signIn);
     route(router, HttpMethod.GET, SESSION, this::showSession);
@@ -73,7 +73,7 @@ record SignIn(
     Secret secret = Secret.random();
     String token = Authentication.readBearerToken(request).orElse("");
     return RequestBody.read(request, AuthRoutes.MAX_BODY)
-        .compose(ignored -> authentication.authenticate(request))
+        .compose(_ -> authentication.authenticate(request))
         .compose(user -> links.issue(secret, user, token, Optional.empty(), LINK_LIFE))
         .map(Tickets.Row::ticket)
         .map(

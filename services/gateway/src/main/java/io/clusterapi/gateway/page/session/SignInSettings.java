@@ -67,7 +67,7 @@ public record SignInSettings(
     String id = oidc.cliClientId().orElse(oidc.clientId());
     return new OidcClient(
         id,
-        clientSecretFile.filter(file -> id.equals(oidc.clientId())),
+        clientSecretFile.filter(_ -> id.equals(oidc.clientId())),
         commandLine.scopes().orElse(scopes),
         commandLine.scopes().isEmpty(),
         "capi.oidc.cli-client-id and capi.oidc.cli-scopes");

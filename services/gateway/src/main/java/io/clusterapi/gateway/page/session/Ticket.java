@@ -94,7 +94,7 @@ record Ticket(User user, String token, Instant expires, Optional<Renewal> renewa
               stored.token() == null ? "" : stored.token(),
               Instant.ofEpochSecond(stored.expires()),
               Optional.ofNullable(stored.renewal())));
-    } catch (JoseException | IOException damaged) {
+    } catch (JoseException | IOException _) {
       return Optional.empty();
     }
   }

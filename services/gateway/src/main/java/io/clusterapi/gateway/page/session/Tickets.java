@@ -123,6 +123,6 @@ final class Tickets {
           ApiFailure.unavailable(
               1, "the gateway is handling too many sign-ins; try again shortly"));
     }
-    return Future.succeededFuture(request).compose(table).andThen(done -> calls.release());
+    return Future.succeededFuture(request).compose(table).andThen(_ -> calls.release());
   }
 }

@@ -61,7 +61,7 @@ record UserSessions(
     Future<ObjectNode> result =
         authorization
             .check(caller, right.apply(""))
-            .compose(allowed -> resolve(text))
+            .compose(_ -> resolve(text))
             .compose(person -> callTable(revoke ? "revoke" : "list", person));
     if (revoke) {
       result =
@@ -124,7 +124,7 @@ record UserSessions(
                       .map(one -> one.path("user").asText())
                       .collect(Collectors.joining(", "))));
     }
-    return (ObjectNode) matches.get(0);
+    return (ObjectNode) matches.getFirst();
   }
 
   private Future<ObjectNode> callTable(String action, ObjectNode person) {

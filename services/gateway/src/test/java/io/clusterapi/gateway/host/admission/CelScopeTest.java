@@ -127,7 +127,7 @@ class CelScopeTest {
 
     assertThatThrownBy(() -> scope.holds(String.join(" && ", check, check, check)))
         .hasMessageContaining("for one expression");
-    assertThatThrownBy(() -> IntStream.range(0, 15).forEach(i -> scope.holds(check)))
+    assertThatThrownBy(() -> IntStream.range(0, 15).forEach(_ -> scope.holds(check)))
         .hasMessageContaining("for one request");
   }
 }

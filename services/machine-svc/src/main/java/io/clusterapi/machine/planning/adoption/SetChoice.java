@@ -54,7 +54,7 @@ final class SetChoice {
                   + " joined the cluster")
               .formatted(set));
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   /**

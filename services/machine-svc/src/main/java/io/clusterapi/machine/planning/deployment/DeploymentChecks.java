@@ -75,7 +75,7 @@ final class DeploymentChecks {
       ClusterSnapshot snapshot) {
     return Stream.concat(
             Stream.of(DeploymentSets.machineSet(deployment, 0, false)),
-            sets.stream().filter(any -> rotates))
+            sets.stream().filter(_ -> rotates))
         .anyMatch(set -> PreflightChecks.failing(set, snapshot).isEmpty());
   }
 

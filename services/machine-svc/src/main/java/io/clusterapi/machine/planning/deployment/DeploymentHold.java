@@ -93,7 +93,7 @@ final class DeploymentHold {
     MachineSet model =
         hold.sets.stream()
             .filter(set -> !hold.isRotated(set) && !hold.isRefreshed(set))
-            .reduce((older, newer) -> newer)
+            .reduce((_, newer) -> newer)
             .orElseGet(
                 () ->
                     Collections.max(
@@ -244,7 +244,7 @@ final class DeploymentHold {
     // The edit may have raised its set before the hold arrived. Those Machines will not come.
     current
         .filter(set -> !admitted && !canJoin(set))
-        .ifPresent(set -> replicas.merge(name(set), count(set, any -> true), Math::min));
+        .ifPresent(set -> replicas.merge(name(set), count(set, _ -> true), Math::min));
     current.ifPresent(set -> replicas.merge(name(set), desired, Math::min));
     int total = replicas.values().stream().mapToInt(Integer::intValue).sum();
     if (total < desired) {
@@ -286,7 +286,7 @@ final class DeploymentHold {
       replicas.merge(name(next.get()), Math.max(0, Math.min(missing, room)), Integer::sum);
     } else {
       replicas.merge(
-          name(next.filter(any -> !canJoin(proved)).orElse(proved)), missing, Integer::sum);
+          name(next.filter(_ -> !canJoin(proved)).orElse(proved)), missing, Integer::sum);
     }
   }
 

@@ -113,7 +113,7 @@ public final class DeploymentSets {
       annotations.entrySet().removeAll(before.annotations.entrySet());
     }
     annotations.putAll(shared);
-    annotations.compute(Labels.REVISION, (key, any) -> Objects.annotations(set).get(key));
+    annotations.compute(Labels.REVISION, (key, _) -> Objects.annotations(set).get(key));
     set.getMetadata().setAnnotations(annotations);
   }
 

@@ -158,7 +158,7 @@ public final class InPlaceRollout {
     List<Inquiry> inquiries =
         sets.stream()
             .filter(set -> isAskedAbout(deployment, set, scope.snapshot()))
-            .filter(set -> countMissing(current) > 0)
+            .filter(_ -> countMissing(current) > 0)
             .flatMap(set -> ask(set, current).stream())
             .toList();
     List<Inquiry> covered = inquiries.stream().filter(Inquiry::isCovered).toList();
@@ -260,7 +260,7 @@ public final class InPlaceRollout {
   void finish() {
     InPlaceUpdater.forgetOthers(scope, ASK, questions);
     findRollingOut(scope.object())
-        .filter(any -> preflightFailed)
+        .filter(_ -> preflightFailed)
         .ifPresent(ConditionCause.of(ConditionCause.Code.PreflightFailed)::addTo);
     findRollingOut(scope.object())
         .ifPresent(
@@ -297,7 +297,7 @@ public final class InPlaceRollout {
                   new Question(
                       name(set),
                       name(current),
-                      running.firstNames(1).get(0),
+                      running.firstNames(1).getFirst(),
                       obstacle.orElse(null)))
               .toString(),
           Note.of(

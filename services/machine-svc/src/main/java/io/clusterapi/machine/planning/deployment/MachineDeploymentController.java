@@ -199,7 +199,7 @@ public final class MachineDeploymentController implements Controller<MachineDepl
     }
     int unavailable =
         UnavailableLimit.plan(
-            deployment, current.filter(any -> !paused && !gate.isStopped()), sets, scope);
+            deployment, current.filter(_ -> !paused && !gate.isStopped()), sets, scope);
     RolloutPlanner.Scaling scaling;
     if (paused) {
       scaling = RolloutPlanner.planPaused(deployment, sets);

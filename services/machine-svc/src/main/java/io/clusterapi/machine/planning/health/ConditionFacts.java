@@ -17,7 +17,7 @@ import java.util.Optional;
 record ConditionFacts(ByType machine, Optional<ByType> node) {
   /** A Machine and a Node without any condition. */
   static final ConditionFacts NONE =
-      new ConditionFacts(type -> Optional.empty(), Optional.of(type -> Optional.empty()));
+      new ConditionFacts(_ -> Optional.empty(), Optional.of(_ -> Optional.empty()));
 
   /** An empty reason or time is unknown. */
   record Fact(String status, Optional<String> reason, Optional<Instant> since) {}
@@ -44,7 +44,7 @@ record ConditionFacts(ByType machine, Optional<ByType> node) {
                             Optional.of(found.path("reason").asText()),
                             parse(found.path("since").asText())));
     return new ConditionFacts(
-        ofMachine(machine), Optional.of(node).filter(any -> conditions.isObject()));
+        ofMachine(machine), Optional.of(node).filter(_ -> conditions.isObject()));
   }
 
   Optional<Fact> find(Subject subject, String type) {

@@ -45,7 +45,7 @@ final class ExpressionChecks {
 
     ExpressionChecks of(MachineHealthCheck check) {
       return byName.computeIfAbsent(
-          check.getMetadata().getName(), name -> new ExpressionChecks(check.getSpec(), now));
+          check.getMetadata().getName(), _ -> new ExpressionChecks(check.getSpec(), now));
     }
   }
 
@@ -184,7 +184,7 @@ final class ExpressionChecks {
                 .orElseThrow()
                 .evaluate(
                     query ->
-                        answers.computeIfAbsent(query, any -> answer(query, facts)) == Answer.YES,
+                        answers.computeIfAbsent(query, _ -> answer(query, facts)) == Answer.YES,
                     budget);
         return answers.containsValue(Answer.UNKNOWN)
             ? new Run(

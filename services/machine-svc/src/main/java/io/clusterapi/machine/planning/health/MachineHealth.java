@@ -108,7 +108,7 @@ record MachineHealth(
             verdict.due().stream(),
             overdue.isEmpty() ? findings.stream().map(Finding::due) : Stream.empty());
     return new MachineHealth(
-        overdue.isEmpty() ? null : overdue.get(0).reason(),
+        overdue.isEmpty() ? null : overdue.getFirst().reason(),
         overdue.stream().map(Finding::message).toList(),
         timers.min(Instant::compareTo).orElse(null),
         !failsMachineRule && !verdict.messages().isEmpty(),
@@ -236,7 +236,7 @@ record MachineHealth(
                 Optional.of(Instant.parse(machine.getMetadata().getCreationTimestamp())),
                 Optional.of(since),
                 Conditions.lastTransition(conditions, "InfrastructureReady")
-                    .filter(any -> Conditions.isTrue(conditions, "InfrastructureReady")))
+                    .filter(_ -> Conditions.isTrue(conditions, "InfrastructureReady")))
             .flatMap(Optional::stream)
             .max(Instant::compareTo)
             .orElseThrow();
@@ -253,7 +253,7 @@ record MachineHealth(
     if (node.isEmpty()) {
       return Conditions.lastTransition(conditions, "NodeHealthy")
           .filter(
-              any ->
+              _ ->
                   Conditions.reason(conditions, "NodeHealthy")
                       .equals(MachineReason.NodeDeleted.name()))
           .map(
@@ -303,7 +303,7 @@ record MachineHealth(
     return reported != null
         ? Optional.of(reported)
         : Optional.of("NodeReady")
-            .filter(any -> type.equals("Ready") && node.getReady() != ConditionStatus.TRUE)
+            .filter(_ -> type.equals("Ready") && node.getReady() != ConditionStatus.TRUE)
             .flatMap(
                 ready -> Conditions.lastTransition(MachineConditions.conditions(machine), ready));
   }

@@ -237,7 +237,7 @@ public final class MachineHealthCheckController implements Controller<MachineHea
       String message =
           ("A health check expression cannot be evaluated for %d of the Machines, so it does not"
                   + " mark those Machines as unhealthy. %s")
-              .formatted(problems.size(), problems.get(0));
+              .formatted(problems.size(), problems.getFirst());
       setCondition(
           check,
           scope.now(),

@@ -375,7 +375,7 @@ public final class MachineDeletion {
       scope.remember(memory.withNodeDeleted(true));
       return;
     }
-    deadline.filter(any -> !late).ifPresent(scope::wakeAt);
+    deadline.filter(_ -> !late).ifPresent(scope::wakeAt);
     MachineStatus status = machine.getStatus();
     if (status.deletion == null) {
       status.deletion = new MachineStatus.Deletion();

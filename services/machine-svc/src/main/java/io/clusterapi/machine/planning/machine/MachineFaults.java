@@ -36,17 +36,17 @@ public final class MachineFaults {
             () ->
                 unmet(machine, "NodeReady")
                     .filter(MachineFaults::isFault)
-                    .filter(any -> summary.node().filter(MachineFaults::isUnreported).isEmpty()))
+                    .filter(_ -> summary.node().filter(MachineFaults::isUnreported).isEmpty()))
         .or(() -> unmet(machine, "HealthCheckSucceeded"))
         .map(cause -> Fault.of(cause.getReason(), cause.getMessage()))
         .or(() -> findVersionMismatch(machine))
         .or(
             () ->
-                host.filter(any -> MachineConditions.isHostUnserved(machine, summary))
+                host.filter(_ -> MachineConditions.isHostUnserved(machine, summary))
                     .or(
                         () ->
                             bootstrap.filter(
-                                any -> MachineConditions.isBootstrapUnserved(machine, summary)))
+                                _ -> MachineConditions.isBootstrapUnserved(machine, summary)))
                     .map(cause -> Fault.of(Fault.KIND_NOT_SERVED, cause.getMessage())));
   }
 
@@ -54,16 +54,16 @@ public final class MachineFaults {
   private static Optional<Condition> findVersionMismatch(Machine machine) {
     return unmet(machine, "UpToDate")
         .filter(
-            any ->
+            _ ->
                 ConditionCause.find(
                         machine.getStatus().conditions,
                         "UpToDate",
                         ConditionCause.Code.KubeletVersionDiffers)
                     .isPresent())
         .filter(
-            any -> ManagedService.findBooting(machine.getSpec().infrastructureRef.kind).isEmpty())
+            _ -> ManagedService.findBooting(machine.getSpec().infrastructureRef.kind).isEmpty())
         .map(
-            any ->
+            _ ->
                 Fault.of(
                     Fault.VERSION_MISMATCH,
                     "The Machine's image has kubelet %s, but spec.version is %s"
@@ -84,7 +84,7 @@ public final class MachineFaults {
                             step ->
                                 step.getType().equals(Stalled.TYPE)
                                     && step.getStatus() == ConditionStatus.TRUE))
-        .map(fault -> Stalled.of(Stalled.MACHINE_REFUSED, ""));
+        .map(_ -> Stalled.of(Stalled.MACHINE_REFUSED, ""));
   }
 
   public static Optional<Condition> stallAmong(Machines machines) {

@@ -128,7 +128,7 @@ public record MachineSummary(
     return findRegistered(machine, snapshot)
         .filter(
             node -> !node.getProviderId().isEmpty() || !ReusedHosts.hasLostHost(machine, snapshot))
-        .filter(node -> ReusedHosts.findSuccessor(machine, snapshot).isEmpty());
+        .filter(_ -> ReusedHosts.findSuccessor(machine, snapshot).isEmpty());
   }
 
   private static Optional<NodeObserved> findRegistered(Machine machine, ClusterSnapshot snapshot) {
@@ -141,7 +141,7 @@ public record MachineSummary(
       return snapshot
           .view(NodeObserved.class, "Node", machine.getStatus().nodeRef.name)
           .filter(node -> node.getProviderId().isEmpty() || node.getProviderId().equals(providerId))
-          .or(() -> findNode(providerId, snapshot).filter(other -> mayFollow(machine, snapshot)));
+          .or(() -> findNode(providerId, snapshot).filter(_ -> mayFollow(machine, snapshot)));
     }
     return findNode(providerId, snapshot);
   }

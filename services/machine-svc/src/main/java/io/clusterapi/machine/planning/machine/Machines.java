@@ -84,7 +84,7 @@ public final class Machines {
   }
 
   public int count() {
-    return count(any -> true);
+    return count(_ -> true);
   }
 
   public int count(Predicate<MachineTraits> which) {

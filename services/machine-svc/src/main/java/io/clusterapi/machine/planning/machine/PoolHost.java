@@ -77,7 +77,7 @@ public record PoolHost(PoolInstancesObserved pool, PoolInstance instance) {
             () ->
                 host.filter(found -> found.instance().getOutdated())
                     .map(
-                        found ->
+                        _ ->
                             "the pool's "
                                 + machine.getSpec().infrastructureRef.kind
                                 + " or bootstrap configuration has changed since this instance was created"))
@@ -95,7 +95,7 @@ public record PoolHost(PoolInstancesObserved pool, PoolInstance instance) {
     return snapshot
         .view(PoolInstancesObserved.class, reference.kind, reference.name)
         .flatMap(pool -> PoolTerms.of(pool.getMeta().getAnnotations()))
-        .map(any -> Semver.coerce(own))
+        .map(_ -> Semver.coerce(own))
         .filter(running -> running.isGreaterThan(Semver.coerce(wanted)))
         .isEmpty();
   }

@@ -151,7 +151,7 @@ public final class MachinePoolController implements Controller<MachinePool> {
         .flatMap(data -> PoolToken.find(data.getMeta().getAnnotations(), data.getDataSecretName()))
         .filter(token -> token.expiresAt().isBefore(scope.now().plus(TIME_TO_JOIN)))
         .map(
-            token ->
+            _ ->
                 "the MachinePool's bootstrap token has expired or expires soon, and has not been renewed yet");
   }
 
@@ -260,7 +260,7 @@ public final class MachinePoolController implements Controller<MachinePool> {
    * cannot change the group.
    */
   private static void delete(List<Machine> machines, PoolScope scope) {
-    Optional<String> user = scope.findKeep().map(why -> "Cluster " + scope.snapshot().cluster());
+    Optional<String> user = scope.findKeep().map(_ -> "Cluster " + scope.snapshot().cluster());
     UsageMarks.setWaiting(scope.object().getMetadata(), user);
     if (user.isPresent() || PoolMachines.awaitsSuccessors(machines, scope)) {
       return;

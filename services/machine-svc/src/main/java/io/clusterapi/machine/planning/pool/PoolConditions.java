@@ -79,7 +79,7 @@ final class PoolConditions {
         Fault.set(
             status.conditions,
             Optional.of(Fault.of(Fault.KIND_NOT_SERVED, infrastructure.getMessage()))
-                .filter(any -> isUnserved(scope))
+                .filter(_ -> isUnserved(scope))
                 .or(
                     () ->
                         Optional.of(infrastructure)

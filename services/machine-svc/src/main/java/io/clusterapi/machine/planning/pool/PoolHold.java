@@ -73,14 +73,14 @@ final class PoolHold {
 
   /** The source of the running instances' data, while the hold keeps the declared source back. */
   Optional<BootstrapSource> findHeldSource() {
-    return findFormerSource().filter(any -> governed && (!isReleased() || isRenderingDue()));
+    return findFormerSource().filter(_ -> governed && (!isReleased() || isRenderingDue()));
   }
 
   /** The condition RollingOut. */
   Condition show(Condition rollingOut) {
     Condition shown = gate.show(rollingOut);
     findHeldSource()
-        .filter(any -> gate.isHeld() && gate.isStopped())
+        .filter(_ -> gate.isHeld() && gate.isStopped())
         .ifPresent(
             source ->
                 shown.setMessage(
@@ -142,7 +142,7 @@ final class PoolHold {
   private Optional<String> bootstrap(String annotation) {
     return scope
         .bootstrap()
-        .filter(any -> scope.terms().isEmpty())
+        .filter(_ -> scope.terms().isEmpty())
         .map(config -> config.getMeta().getAnnotations().get(annotation));
   }
 
@@ -263,7 +263,7 @@ final class PoolHold {
     try {
       return !Instant.parse(machine.getMetadata().getCreationTimestamp())
           .isAfter(OffsetDateTime.parse(time).toInstant());
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return true;
     }
   }

@@ -138,7 +138,7 @@ public final class PoolMachines {
   /** The versions of the instances that a managed service upgrades in place, by providerID. */
   private static Map<String, String> findVersionsInPlace(PoolScope scope) {
     Map<String, String> versions = new HashMap<>();
-    scope.terms().flatMap(any -> scope.group()).stream()
+    scope.terms().flatMap(_ -> scope.group()).stream()
         .flatMap(group -> group.getInstances().stream())
         .filter(instance -> !instance.getVersion().isEmpty())
         .forEach(instance -> versions.put(instance.getProviderId(), instance.getVersion()));

@@ -31,7 +31,7 @@ final class PoolRefresh {
                 found ->
                     !found.getCloudReplaces()
                         && found.getMaxSurge() + found.getMaxUnavailable() > 0);
-    this.start = RefreshStart.of(scope.object()).filter(any -> group.isPresent());
+    this.start = RefreshStart.of(scope.object()).filter(_ -> group.isPresent());
   }
 
   boolean isOrdered() {

@@ -93,9 +93,9 @@ public final class PoolScope extends PlanningScope<MachinePool, PoolMemory> {
   Optional<String> findKeep() {
     return terms
         .map(PoolTerms::keptBecause)
-        .filter(any -> !isDraining())
+        .filter(_ -> !isDraining())
         .filter(
-            any -> ClusterSummary.of(snapshot()).filter(cluster -> !cluster.deleting()).isPresent())
+            _ -> ClusterSummary.of(snapshot()).filter(cluster -> !cluster.deleting()).isPresent())
         .or(() -> DeletionProtection.findHold(object(), snapshot()));
   }
 

@@ -84,7 +84,7 @@ public final class PreflightChecks {
             () ->
                 RolloutReport.of(controlPlane.getMeta().getAnnotations())
                     .map(RolloutReport::heldAt))
-        .filter(any -> !ahead || obstacles.admit(Activity.Upgrade));
+        .filter(_ -> !ahead || obstacles.admit(Activity.Upgrade));
   }
 
   private static Optional<String> problem(
@@ -133,7 +133,7 @@ public final class PreflightChecks {
         .filter(machine -> machine.getSpec().version != null)
         .filter(machine -> !runningVersion(machine).equals(controlPlane.getVersion()))
         .min(Comparator.comparing(machine -> machine.getMetadata().getName()))
-        .filter(any -> !held)
+        .filter(_ -> !held)
         .map(
             machine ->
                 "%s is upgrading to %s, and its Machine %s still runs %s"
@@ -148,7 +148,7 @@ public final class PreflightChecks {
   private static String runningVersion(Machine machine) {
     String declared = machine.getSpec().version;
     return Optional.ofNullable(machine.getStatus())
-        .filter(status -> MachineUpdate.isUnderWay(machine))
+        .filter(_ -> MachineUpdate.isUnderWay(machine))
         .map(status -> status.nodeInfo)
         .map(info -> info.getKubeletVersion())
         .filter(running -> !KubeletVersions.matches(running, declared))
@@ -195,9 +195,9 @@ public final class PreflightChecks {
     ContractVersionedObjectReference bootstrap = set.getSpec().template.spec.bootstrap.configRef;
     return minorsBehind(set, controlPlane)
         .filter(behind -> behind != 0)
-        .filter(any -> bootstrap != null && bootstrap.kind.startsWith("KubeadmConfig"))
+        .filter(_ -> bootstrap != null && bootstrap.kind.startsWith("KubeadmConfig"))
         .map(
-            any ->
+            _ ->
                 ("a worker that uses kubeadm %s cannot join a control plane of version %s: the minor"
                         + " versions must match")
                     .formatted(set.getSpec().template.spec.version, controlPlane.getVersion()));
@@ -210,9 +210,9 @@ public final class PreflightChecks {
       MachineSet set, ControlPlaneDesired controlPlane, ClusterSnapshot snapshot) {
     return ClusterSummary.of(snapshot)
         .filter(ClusterSummary::hasTopology)
-        .map(cluster -> set.getSpec().template.spec.version)
+        .map(_ -> set.getSpec().template.spec.version)
         .filter(version -> !version.equals(controlPlane.getVersion()))
-        .filter(any -> !RolloutGate.isWaiting(snapshot))
+        .filter(_ -> !RolloutGate.isWaiting(snapshot))
         .map(
             version ->
                 ("version %s differs from the control plane's version %s; the Cluster's topology must"

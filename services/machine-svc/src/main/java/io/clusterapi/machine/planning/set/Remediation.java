@@ -98,7 +98,7 @@ public final class Remediation {
                         + deployment.orElseThrow().getSpec().remediation.maxInFlight.getValue()
                         + ")",
                     scope));
-    List<String> blocked = next.isEmpty() ? List.of() : findObstacles(successor.get(), next.get(0));
+    List<String> blocked = next.isEmpty() ? List.of() : findObstacles(successor.get(), next.getFirst());
     for (Machine machine : next) {
       if (blocked.isEmpty()) {
         replace(machine, scope);

@@ -27,7 +27,7 @@ public final class Providers {
 
   /** The topic of the provider's commands; empty if none of our providers serves the kind. */
   public static Optional<Topic> commands(ContractVersionedObjectReference host) {
-    return Optional.ofNullable(BY_KIND.get(host.kind)).filter(topic -> !isForeign(host));
+    return Optional.ofNullable(BY_KIND.get(host.kind)).filter(_ -> !isForeign(host));
   }
 
   /** The topic on which the owner of a bootstrap kind takes its commands. */

@@ -41,7 +41,7 @@ public final class RotatedWorkers {
 
   /** The time, if its rotation is a change of its own. Otherwise the time counts as a restart. */
   public static Optional<String> findApart(HasMetadata owner) {
-    return RolloutGate.findRotation(owner).flatMap(any -> find(owner));
+    return RolloutGate.findRotation(owner).flatMap(_ -> find(owner));
   }
 
   /** The control plane's time, unless the owner has it already. */
@@ -74,7 +74,7 @@ public final class RotatedWorkers {
   private static boolean isTime(String text) {
     try {
       return OffsetDateTime.parse(text).getYear() > 0;
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return false;
     }
   }

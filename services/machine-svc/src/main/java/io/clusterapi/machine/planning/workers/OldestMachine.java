@@ -21,7 +21,7 @@ final class OldestMachine {
     Map<String, String> annotations = new HashMap<>();
     snapshot.groups(BY_HOUR).entrySet().stream()
         .min(Map.Entry.comparingByKey())
-        .map(group -> group.getValue().get(0).getMetadata())
+        .map(group -> group.getValue().getFirst().getMetadata())
         .ifPresent(
             oldest ->
                 annotations.put(

@@ -70,7 +70,7 @@ class DeploymentChecksTest {
       assertThat(versions()).hasSize(replicas).contains(OLD);
     }
     world.apply(RemediationTest.check("\"checks\":{}"));
-    Machine sick = Mapper.copy(world.machines().get(0), Machine.class);
+    Machine sick = Mapper.copy(world.machines().getFirst(), Machine.class);
     Objects.setAnnotation(sick, Labels.REMEDIATE, "");
     world.apply(sick);
     world.reactUntilQuiet();

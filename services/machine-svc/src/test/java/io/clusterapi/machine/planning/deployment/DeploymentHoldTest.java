@@ -251,7 +251,7 @@ class DeploymentHoldTest {
 
   private void repair() {
     world.apply(RemediationTest.check("\"checks\":{}"));
-    Machine sick = Mapper.copy(world.machines().get(0), Machine.class);
+    Machine sick = Mapper.copy(world.machines().getFirst(), Machine.class);
     Objects.setAnnotation(sick, Labels.REMEDIATE, "");
     world.apply(sick);
     world.reactUntilQuiet();

@@ -258,7 +258,7 @@ class InPlaceRolloutTest {
       world.settle();
 
       assertDone(1, "dirty-" + dirty);
-      assertThat(Objects.annotations(world.machines().get(0)).containsKey(InPlaceMarks.DIRTY))
+      assertThat(Objects.annotations(world.machines().getFirst()).containsKey(InPlaceMarks.DIRTY))
           .isEqualTo(dirty);
     }
   }
@@ -430,7 +430,7 @@ class InPlaceRolloutTest {
 
   private void reportKubelet(String version) {
     world.nodeInfo = Map.of("kubeletVersion", version);
-    world.nodeReady(world.machines().get(0).getMetadata().getName(), true);
+    world.nodeReady(world.machines().getFirst().getMetadata().getName(), true);
     play(1, Integer.MAX_VALUE, 0, 1);
   }
 
@@ -455,7 +455,7 @@ class InPlaceRolloutTest {
               assertThat(Objects.annotations(machine).get(Labels.BOOTSTRAP_TEMPLATE))
                   .endsWith("/" + template);
               assertThat(Objects.labels(machine))
-                  .containsAllEntriesOf(world.sets().get(0).getSpec().selector.getMatchLabels());
+                  .containsAllEntriesOf(world.sets().getFirst().getSpec().selector.getMatchLabels());
               assertThat(world.cluster.operations(machine.getMetadata().getUid())).isEmpty();
             });
   }
@@ -463,7 +463,7 @@ class InPlaceRolloutTest {
   private Machine updating() {
     List<Machine> updating = world.machines().stream().filter(MachineUpdate::isUnderWay).toList();
     assertThat(updating).hasSize(1);
-    return updating.get(0);
+    return updating.getFirst();
   }
 
   private String operationOf(HasMetadata owner) {

@@ -34,7 +34,7 @@ class RolloutTest {
   void aSetGetsItsOwnReasonAlthoughItsNameIsPartOfAnother() {
     world.cluster.put(World.deployment(3, "null"));
     world.reconcile();
-    MachineSet large = world.sets().get(0);
+    MachineSet large = world.sets().getFirst();
     MachineSet small = Mapper.copy(large, MachineSet.class);
     small.getMetadata().setName("md");
     small.getSpec().replicas = 1;
@@ -86,7 +86,7 @@ class RolloutTest {
   void scalingKeepsTheSet() {
     world.cluster.put(World.deployment(2, "null"));
     world.settle();
-    String set = world.sets().get(0).getMetadata().getUid();
+    String set = world.sets().getFirst().getMetadata().getUid();
     for (int replicas : new int[] {5, 1, 0, 2}) {
       scale(replicas);
       world.settle();
@@ -101,12 +101,12 @@ class RolloutTest {
     md.getSpec().template.metadata.labels.put("team", "a");
     world.cluster.put(md);
     world.settle();
-    assertThat(world.sets().get(0).getMetadata().getLabels()).containsEntry("team", "a");
+    assertThat(world.sets().getFirst().getMetadata().getLabels()).containsEntry("team", "a");
     md = world.deployment();
     md.getSpec().template.metadata.labels.remove("team");
     world.cluster.put(md);
     world.settle();
-    assertThat(world.sets().get(0).getMetadata().getLabels()).doesNotContainKey("team");
+    assertThat(world.sets().getFirst().getMetadata().getLabels()).doesNotContainKey("team");
   }
 
   @Test
@@ -196,7 +196,7 @@ class RolloutTest {
   void aRolloutOfThreeGoesAsInUpstreamsExample() {
     world.cluster.put(World.deployment(3, "null"));
     world.settle();
-    String old = world.sets().get(0).getMetadata().getName();
+    String old = world.sets().getFirst().getMetadata().getName();
     upgrade("v1.35.3");
     List<String> steps = new ArrayList<>();
     world.settle(
@@ -210,7 +210,7 @@ class RolloutTest {
                           (set.getMetadata().getName().equals(old) ? "old " : "new ")
                               + set.getSpec().replicas)
                   .collect(Collectors.joining(", "));
-          if (steps.isEmpty() || !steps.get(steps.size() - 1).equals(step)) {
+          if (steps.isEmpty() || !steps.getLast().equals(step)) {
             steps.add(step);
           }
           assertThat(world.machines()).hasSizeLessThanOrEqualTo(4);
@@ -233,7 +233,7 @@ class RolloutTest {
   void goingBackTakesUpTheOldSetAgain() {
     world.cluster.put(World.deployment(3, "null"));
     world.settle();
-    String first = world.sets().get(0).getMetadata().getName();
+    String first = world.sets().getFirst().getMetadata().getName();
     upgrade("v1.35.3");
     world.reconcile();
     assertThat(world.sets()).hasSize(2);
@@ -324,7 +324,7 @@ class RolloutTest {
   void aSetThatWasDeletedByHandIsReplacedWithinTheLimits() {
     world.cluster.put(World.deployment(3, "null"));
     world.settle();
-    world.cluster.delete(world.sets().get(0));
+    world.cluster.delete(world.sets().getFirst());
     world.settle(new Random(1), () -> assertThat(world.machines()).hasSizeLessThanOrEqualTo(4));
     assertThat(world.machines()).hasSize(3).noneMatch(Objects::isDeleting);
     assertThat(world.sets()).hasSize(1);

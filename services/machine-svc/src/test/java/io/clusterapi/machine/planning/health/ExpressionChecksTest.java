@@ -43,7 +43,7 @@ class ExpressionChecksTest {
     world.cluster.put(World.deployment(2, "null"));
     world.settle();
     original = names();
-    first = original.get(0);
+    first = original.getFirst();
   }
 
   @AfterEach
@@ -146,7 +146,7 @@ class ExpressionChecksTest {
 
   @Test
   void anExpressionAboutTheNodeIsFalseWithoutANode() {
-    ConditionFacts joining = new ConditionFacts(type -> Optional.empty(), Optional.empty());
+    ConditionFacts joining = new ConditionFacts(_ -> Optional.empty(), Optional.empty());
 
     assertThat(checks("!node.has_condition('Ready', 'True')").judge(joining).messages()).isEmpty();
     assertThat(checks("!machine.has_condition('A', 'True')").judge(joining).messages()).hasSize(1);
@@ -162,7 +162,7 @@ class ExpressionChecksTest {
       ExpressionChecks.Verdict verdict =
           checks.judge(
               new ConditionFacts(
-                  type -> Optional.empty(), Optional.of(type -> Optional.of(ready))));
+                  _ -> Optional.empty(), Optional.of(_ -> Optional.of(ready))));
 
       assertThat(verdict.problem()).isEmpty();
       assertThat(verdict.messages().isEmpty()).isEqualTo(age >= 3600);

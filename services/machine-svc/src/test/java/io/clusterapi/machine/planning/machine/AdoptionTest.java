@@ -74,7 +74,7 @@ class AdoptionTest {
     MachineDeployment deployment = deployment();
     world.cluster.put(deployment);
     world.settle();
-    MachineSet set = world.sets().get(0);
+    MachineSet set = world.sets().getFirst();
     List<String> machines = names();
     set.getMetadata().setOwnerReferences(List.of());
     world.cluster.put(set);

@@ -138,7 +138,7 @@ class DrainTest {
     machine.getSpec().deletion = timeouts;
     annotations.forEach((key, value) -> Objects.setAnnotation(machine, key, value));
     world.cluster.delete(world.cluster.put(machine));
-    return world.cluster.reconcile().begun().get(0);
+    return world.cluster.reconcile().begun().getFirst();
   }
 
   private static MachineSpec.Deletion timeouts(int drain, int volumes) {
@@ -189,7 +189,7 @@ class DrainTest {
         "{apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDrainRule, metadata: {name: %s, namespace: default}, spec: {%s}}";
     return world.cluster.put(
         Mapper.fromTree(
-            Manifests.read(yaml.formatted(name, spec), Limits.DEFAULT).get(0).tree(),
+            Manifests.read(yaml.formatted(name, spec), Limits.DEFAULT).getFirst().tree(),
             MachineDrainRule.class));
   }
 

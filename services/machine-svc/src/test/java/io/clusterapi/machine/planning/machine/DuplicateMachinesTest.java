@@ -37,7 +37,7 @@ class DuplicateMachinesTest {
   @ValueSource(strings = {"a-copy", "z-copy"})
   void aPoolRemovesItsYoungerMachineAndKeepsTheInstance(String name) {
     Machine original = settledPoolMachine();
-    declareCopy(original, name, copy -> {});
+    declareCopy(original, name, _ -> {});
 
     waitOutTheGrace();
 
@@ -50,7 +50,7 @@ class DuplicateMachinesTest {
     declareCopy(
         original,
         "a-copy",
-        copy -> copy.getMetadata().getOwnerReferences().get(0).setUid("earlier"));
+        copy -> copy.getMetadata().getOwnerReferences().getFirst().setUid("earlier"));
     pool.settle();
 
     world.delete(world.machine("a-copy"));
@@ -61,7 +61,7 @@ class DuplicateMachinesTest {
 
   @Test
   void aDeletedPoolDrainsASharedInstanceOnce() {
-    declareCopy(settledPoolMachine(), "a-copy", copy -> {});
+    declareCopy(settledPoolMachine(), "a-copy", _ -> {});
 
     world.delete(pool.pool());
     pool.settle();
@@ -94,7 +94,7 @@ class DuplicateMachinesTest {
 
   private Machine settledPoolMachine() {
     pool.settle();
-    return world.machines().get(0);
+    return world.machines().getFirst();
   }
 
   private void declareCopy(Machine original, String name, Consumer<Machine> edit) {

@@ -72,7 +72,7 @@ class HostReturnTest {
     world.cluster.put(World.standalone("m"));
     world.settle();
     world.cluster.delete(world.machine("m"));
-    String drain = world.cluster.reconcile().begun().get(0);
+    String drain = world.cluster.reconcile().begun().getFirst();
     world.cluster.advance(Duration.ofDays(1));
     world.cluster.succeed(drain, NodeDrain.DETACHED);
     Reconciliation first = world.cluster.reconcile();

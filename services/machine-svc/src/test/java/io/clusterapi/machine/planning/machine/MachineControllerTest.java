@@ -58,7 +58,7 @@ class MachineControllerTest extends MachineFixture {
     assertThat(machine().getStatus().nodeRef.name).isEqualTo("node-m");
     assertThat(Conditions.isTrue(machine().getStatus().conditions, "Available")).isTrue();
     assertThat(last.begun()).singleElement().asString().contains("sync-node");
-    world.cluster.succeed(last.begun().get(0), "{}");
+    world.cluster.succeed(last.begun().getFirst(), "{}");
     world.cluster.reconcile();
     assertThat(world.cluster.reconcile().isIdle()).isTrue();
   }
@@ -121,7 +121,7 @@ class MachineControllerTest extends MachineFixture {
     Machine labelled = machine();
     Objects.setLabel(labelled, "node.cluster.x-k8s.io/pool", "a");
     world.cluster.put(labelled);
-    String sync = world.cluster.reconcile().begun().get(0);
+    String sync = world.cluster.reconcile().begun().getFirst();
     world.cluster.fail(
         sync, "KubeconfigMissing", "Secret default/c1-kubeconfig has no key named value");
     Reconciliation failed = world.cluster.reconcile();
@@ -188,14 +188,14 @@ class MachineControllerTest extends MachineFixture {
   @Test
   void commandsAreSentOnceHoweverOftenItIsPlanned() {
     world.cluster.put(World.standalone("m"));
-    String id = world.cluster.reconcile().sent(PrepareBootstrap.class).get(0).getId();
+    String id = world.cluster.reconcile().sent(PrepareBootstrap.class).getFirst().getId();
     for (int i = 0; i < 3; i++) {
       assertThat(world.cluster.reconcile().isIdle()).isTrue();
     }
     // Planned from nothing again, it is the same command to its receiver.
     World other = new World();
     other.cluster.put(World.standalone("m"));
-    assertThat(other.cluster.reconcile().sent(PrepareBootstrap.class).get(0).getId()).isEqualTo(id);
+    assertThat(other.cluster.reconcile().sent(PrepareBootstrap.class).getFirst().getId()).isEqualTo(id);
   }
 
   @Test
@@ -206,7 +206,7 @@ class MachineControllerTest extends MachineFixture {
     world.cluster.put(deployment);
     world.settle();
 
-    Machine machine = world.machines().get(0);
+    Machine machine = world.machines().getFirst();
     assertThat(machine.getStatus().nodeInfo.getKubeletVersion()).isEqualTo("v1.30.0");
     assertThat(Conditions.isTrue(machine.getStatus().conditions, "UpToDate")).isTrue();
   }

@@ -57,7 +57,7 @@ class MachinesTest {
     String status = STATUSES.get(random.nextInt(STATUSES.size()));
     machine.getStatus().conditions =
         Stream.of("Ready", "UpToDate", Fault.TYPE)
-            .filter(type -> random.nextInt(8) > 0)
+            .filter(_ -> random.nextInt(8) > 0)
             .map(type -> Conditions.of(type, status, "Reason", message))
             .toList();
     return machine;

@@ -52,7 +52,7 @@ class NodeDriftTest extends MachineFixture {
     world.cluster.put(machine);
     link(true);
     world.settle();
-    see(node -> {});
+    see(_ -> {});
     assertQuiet(world.react());
     world.cluster.advance(Duration.ofHours(1));
   }
@@ -83,7 +83,7 @@ class NodeDriftTest extends MachineFixture {
     see(harm);
     assertWrites(world.react());
     assertThat(finishWrite().begun()).as("the news of the write is still on its way").isEmpty();
-    see(node -> {});
+    see(_ -> {});
     assertQuiet(world.react());
   }
 
@@ -124,7 +124,7 @@ class NodeDriftTest extends MachineFixture {
   void thePausesAreShortAgainAfterACalmTime() {
     fight(6);
     finishWrite();
-    see(node -> {});
+    see(_ -> {});
     assertQuiet(world.react());
     world.cluster.advance(Duration.ofHours(2));
     assertThat(fight(1)).containsExactly(20L);

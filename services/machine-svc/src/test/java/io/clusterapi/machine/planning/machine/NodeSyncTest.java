@@ -127,6 +127,6 @@ class NodeSyncTest {
 
   private static String synced(Reconciliation result) {
     assertThat(result.begun()).singleElement().asString().contains(NodeSync.OPERATION);
-    return result.transition().begin().get(0).intent().request();
+    return result.transition().begin().getFirst().intent().request();
   }
 }

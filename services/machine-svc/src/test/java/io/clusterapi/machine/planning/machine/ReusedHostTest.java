@@ -47,7 +47,7 @@ class ReusedHostTest {
     register("of-the-next", "boot-3");
     world.settle();
 
-    JsonNode request = Mapper.json().readTree(nodeDeletions().get(0).intent().request());
+    JsonNode request = Mapper.json().readTree(nodeDeletions().getFirst().intent().request());
     assertThat(request.path("uid").asText()).isEqualTo("own");
     assertThat(request.path("bootID").asText()).isEqualTo("boot-2");
   }

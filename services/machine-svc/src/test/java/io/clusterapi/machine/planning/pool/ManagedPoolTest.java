@@ -31,7 +31,7 @@ class ManagedPoolTest {
 
   private static void show(PoolWorld pool, String state, String version) {
     pool.instances.replaceAll(
-        (id, old) -> PoolInstance.newBuilder(old).setState(state).setVersion(version).build());
+        (_, old) -> PoolInstance.newBuilder(old).setState(state).setVersion(version).build());
     pool.settle();
   }
 
@@ -114,7 +114,7 @@ class ManagedPoolTest {
         new Random(1),
         () ->
             assertThat(pool.world.cluster.views(PoolInstancesDesired.class))
-                .filteredOn(request -> !pool.instances.isEmpty())
+                .filteredOn(_ -> !pool.instances.isEmpty())
                 .allMatch(
                     request -> request.getCapacity() == 2 && request.getReleased().isEmpty()));
 

@@ -35,7 +35,7 @@ class DeletionPolicyTest {
     for (Kind kind : Kinds.ownedBy(Owner.MACHINE)) {
       for (Propagation policy : Propagation.values()) {
         all.add(Arguments.of(kind, policy, false));
-        policy.finalizer().ifPresent(finalizer -> all.add(Arguments.of(kind, policy, true)));
+        policy.finalizer().ifPresent(_ -> all.add(Arguments.of(kind, policy, true)));
       }
     }
     return all.stream();
@@ -47,7 +47,7 @@ class DeletionPolicyTest {
     declareOneOfEachKind();
     assertThat(world.cluster.all(kind.type())).as("declare a %s in this test", kind).isNotEmpty();
     HasMetadata target =
-        Mapper.fromTree(Mapper.toTree(world.cluster.all(kind.type()).get(0)), kind.type());
+        Mapper.fromTree(Mapper.toTree(world.cluster.all(kind.type()).getFirst()), kind.type());
     String uid = target.getMetadata().getUid();
     List<Machine> before = world.machines();
     Set<String> doomed =

@@ -19,7 +19,7 @@ class MachineBatchTest {
     world.apply(World.deployment(1_000_000, "null"));
     world.react();
     assertThat(world.machines()).hasSize(200);
-    assertThat(Conditions.message(world.sets().get(0).getStatus().conditions, "ScalingUp"))
+    assertThat(Conditions.message(world.sets().getFirst().getStatus().conditions, "ScalingUp"))
         .contains("at most 200 Machines of a MachineSet");
 
     world

@@ -112,7 +112,7 @@ public class MachineSetControllerTest {
     // A replacement takes the next number, never a name that was used.
     Set<String> before = names(world);
     world.settle();
-    world.cluster.delete(world.machines().get(0));
+    world.cluster.delete(world.machines().getFirst());
     world.settle();
     assertThat(names(world)).hasSize(3);
     assertThat(names(world).stream().filter(name -> !before.contains(name))).hasSize(1);
@@ -170,7 +170,7 @@ public class MachineSetControllerTest {
   void aMachineOnItsWayOutIsTheFirstOfThoseThatAreTooMany() {
     world.cluster.put(set(3));
     world.settle();
-    world.cluster.delete(world.machines().get(0));
+    world.cluster.delete(world.machines().getFirst());
     world.reconcile();
     scale(2);
     world.reconcile();

@@ -111,14 +111,14 @@ class PreflightChecksTest {
   void aFailedCheckHasAReasonForPrograms() {
     controlPlane("v1.34.0");
     workers(null);
-    assertThat(world.sets().get(0).getStatus().deprecated).isNotNull();
-    assertThat(world.sets().get(0).getStatus().deprecated.v1beta1.conditions)
+    assertThat(world.sets().getFirst().getStatus().deprecated).isNotNull();
+    assertThat(world.sets().getFirst().getStatus().deprecated.v1beta1.conditions)
         .extracting(one -> one.type + " " + one.status + " " + one.reason)
         .containsExactly("MachinesCreated False PreflightCheckFailed");
 
     react(member("v1.34.0"));
 
-    assertThat(world.sets().get(0).getStatus().deprecated).isNull();
+    assertThat(world.sets().getFirst().getStatus().deprecated).isNull();
   }
 
   @ParameterizedTest
@@ -280,7 +280,7 @@ class PreflightChecksTest {
   }
 
   private String scalingUp() {
-    MachineSet set = world.sets().get(0);
+    MachineSet set = world.sets().getFirst();
     return Conditions.message(set.getStatus().conditions, "ScalingUp");
   }
 

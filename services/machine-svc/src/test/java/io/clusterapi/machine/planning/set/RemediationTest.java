@@ -437,7 +437,7 @@ public class RemediationTest {
     world.cluster.put(check(NOT_READY + REBOOT));
     world.settle();
     annotate(name(0), Labels.REMEDIATE);
-    String request = world.cluster.reconcile().begun().get(0);
+    String request = world.cluster.reconcile().begun().getFirst();
     world.cluster.stumble(request, "RemediationTemplateNotFound", "RebootTemplate a/b: no");
     world.cluster.reconcile();
     assertThat(reason(name(0), "ExternallyRemediated")).isEqualTo("RemediationTemplateNotFound");

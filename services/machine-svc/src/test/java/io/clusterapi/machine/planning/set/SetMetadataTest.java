@@ -80,7 +80,7 @@ class SetMetadataTest {
     world.cluster.put(World.deployment(2, ON_DELETE));
     world.settle();
     change(spec -> spec.version = "v1.34.9");
-    world.cluster.delete(world.machines().get(0));
+    world.cluster.delete(world.machines().getFirst());
     world.settle();
     for (MachineSet stored : world.sets()) {
       MachineSet set = Mapper.copy(stored, MachineSet.class);
@@ -203,7 +203,7 @@ class SetMetadataTest {
 
   private MachineSet set() {
     assertThat(world.sets()).hasSize(1);
-    return world.sets().get(0);
+    return world.sets().getFirst();
   }
 
   private List<String> uids() {

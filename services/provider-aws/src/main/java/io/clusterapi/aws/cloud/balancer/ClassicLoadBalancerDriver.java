@@ -50,7 +50,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
             found ->
                 found
                     .filter(tags -> attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID)))
-                    .map(mine -> name));
+                    .map(_ -> name));
   }
 
   /** The tags of the load balancer with that name; empty when there is none. */
@@ -66,7 +66,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                 answer == null || answer.tagDescriptions().isEmpty()
                     ? Optional.empty()
                     : Optional.of(
-                        answer.tagDescriptions().get(0).tags().stream()
+                        answer.tagDescriptions().getFirst().tags().stream()
                             .collect(Collectors.toMap(Tag::key, Tag::value))));
   }
 
@@ -97,7 +97,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                                   .listeners(listeners(balancer))
                                   .tags(tags(balancer.tags()))));
             })
-        .map(done -> balancer.name());
+        .map(_ -> balancer.name());
   }
 
   private static List<Listener> listeners(Params.ClassicLoadBalancer balancer) {
@@ -144,8 +144,8 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
         .flatMap(
             found ->
                 place(attempt, wanted, found)
-                    .flatMap(done -> settle(attempt, wanted, found))
-                    .map(done -> PartOutcome.ready(id, attributes(found))));
+                    .flatMap(_ -> settle(attempt, wanted, found))
+                    .map(_ -> PartOutcome.ready(id, attributes(found))));
   }
 
   /**
@@ -183,7 +183,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                         elb.attachLoadBalancerToSubnets(
                             r -> r.loadBalancerName(name).subnets(missing))))
         .flatMap(
-            done ->
+            _ ->
                 when(
                     !extra.isEmpty(),
                     () ->
@@ -195,7 +195,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                                 elb.detachLoadBalancerFromSubnets(
                                     r -> r.loadBalancerName(name).subnets(extra)))))
         .flatMap(
-            done ->
+            _ ->
                 when(
                     !Set.copyOf(groups).equals(Set.copyOf(found.securityGroups())),
                     () ->
@@ -207,7 +207,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                                 elb.applySecurityGroupsToLoadBalancer(
                                     r -> r.loadBalancerName(name).securityGroups(groups)))))
         .flatMap(
-            done ->
+            _ ->
                 when(
                     !missingListeners(wanted, found).isEmpty(),
                     () ->
@@ -259,7 +259,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                                                 .healthyThreshold(wanted.check().healthy())
                                                 .unhealthyThreshold(wanted.check().unhealthy())))))
         .flatMap(
-            done ->
+            _ ->
                 calls.classic(
                     attempt.account(),
                     AwsCalls.WRITE,
@@ -274,7 +274,7 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                                                     c -> c.enabled(wanted.crossZone()))
                                                 .connectionSettings(
                                                     c -> c.idleTimeout(IDLE_SECONDS))))))
-        .flatMap(done -> BalancerTags.classic(calls, attempt, name, wanted.tags()));
+        .flatMap(_ -> BalancerTags.classic(calls, attempt, name, wanted.tags()));
   }
 
   private static List<String> without(List<String> all, List<String> others) {

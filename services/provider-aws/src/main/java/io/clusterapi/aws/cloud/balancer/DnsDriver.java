@@ -56,7 +56,7 @@ public final class DnsDriver extends LookedUpDriver {
   private static boolean resolved(String name) {
     try {
       return InetAddress.getAllByName(name).length > 0;
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return false;
     }
   }

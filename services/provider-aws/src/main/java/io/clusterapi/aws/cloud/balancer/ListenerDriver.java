@@ -95,7 +95,7 @@ public final class ListenerDriver implements PartDriver {
                                     a.type(ActionTypeEnum.FORWARD)
                                         .targetGroupArn(attempt.input(listener.groupKey())))
                             .tags(LoadBalancerDriver.tags(listener.tags()))))
-        .map(answer -> answer.listeners().get(0).listenerArn());
+        .map(answer -> answer.listeners().getFirst().listenerArn());
   }
 
   @Override
@@ -112,8 +112,8 @@ public final class ListenerDriver implements PartDriver {
         .flatMap(
             right ->
                 right ? Uni.createFrom().voidItem() : modify(attempt, id, listener.port(), group))
-        .flatMap(done -> BalancerTags.elb(calls, attempt, id, listener.tags()))
-        .map(done -> PartOutcome.ready(id, Map.of()));
+        .flatMap(_ -> BalancerTags.elb(calls, attempt, id, listener.tags()))
+        .map(_ -> PartOutcome.ready(id, Map.of()));
   }
 
   private static boolean leads(Listener listener, int port, String group) {
@@ -204,6 +204,6 @@ public final class ListenerDriver implements PartDriver {
             AwsCalls.WRITE,
             "DeleteListener " + id,
             elb -> elb.deleteListener(r -> r.listenerArn(id)))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 }

@@ -60,7 +60,7 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                     : ifMine(
                             calls,
                             attempt,
-                            answer.loadBalancers().get(0).loadBalancerArn(),
+                            answer.loadBalancers().getFirst().loadBalancerArn(),
                             "load balancer " + name)
                         .invoke(
                             mine -> {
@@ -119,7 +119,7 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                             .tags(tags(balancer.tags()))))
         .map(
             answer -> {
-              LoadBalancer created = answer.loadBalancers().get(0);
+              LoadBalancer created = answer.loadBalancers().getFirst();
               made.put(created.loadBalancerArn(), created);
               return created.loadBalancerArn();
             });
@@ -131,14 +131,14 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
     LoadBalancer created = made.remove(id);
     return when(created == null || balancer.crossZone(), () -> spread(attempt, balancer, id))
         .flatMap(
-            done ->
+            _ ->
                 created == null ? present(attempt, balancer, id) : Uni.createFrom().item(created))
         .flatMap(
             found ->
                 place(attempt, balancer, found)
-                    .flatMap(done -> BalancerTags.elb(calls, attempt, id, balancer.tags()))
+                    .flatMap(_ -> BalancerTags.elb(calls, attempt, id, balancer.tags()))
                     .map(
-                        done ->
+                        _ ->
                             active(found)
                                 ? PartOutcome.ready(id, attributes(found))
                                 : PartOutcome.pending(id, attributes(found))));
@@ -193,7 +193,7 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                     "SetSubnets of " + wanted.name(),
                     elb -> elb.setSubnets(r -> r.loadBalancerArn(arn).subnets(subnets))))
         .flatMap(
-            done ->
+            _ ->
                 when(
                     needsGroups(found, groups),
                     () ->
@@ -235,7 +235,7 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
             AwsCalls.WRITE,
             "DeleteLoadBalancer " + id,
             elb -> elb.deleteLoadBalancer(r -> r.loadBalancerArn(id)))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   @Override

@@ -56,7 +56,7 @@ abstract class RegisteringDriver implements PartDriver {
 
   @Override
   public final Uni<PartOutcome> configure(PartTry attempt, String id) {
-    return register(attempt, id).map(done -> PartOutcome.ready(id, Map.of()));
+    return register(attempt, id).map(_ -> PartOutcome.ready(id, Map.of()));
   }
 
   @Override
@@ -65,7 +65,7 @@ abstract class RegisteringDriver implements PartDriver {
         .replaceWithVoid()
         .onFailure(RegisteringDriver::unknownInstance)
         .recoverWithNull()
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   // The instance ended a while ago, and the load balancer has dropped it.

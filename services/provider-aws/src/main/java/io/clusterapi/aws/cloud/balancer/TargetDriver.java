@@ -58,7 +58,7 @@ public final class TargetDriver extends RegisteringDriver {
           .ifPresent(
               target ->
                   byGroup
-                      .computeIfAbsent(target.targetGroup(), arn -> new ArrayList<>())
+                      .computeIfAbsent(target.targetGroup(), _ -> new ArrayList<>())
                       .add(part));
     }
     return Multi.createFrom()

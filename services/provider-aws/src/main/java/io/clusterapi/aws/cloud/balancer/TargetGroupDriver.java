@@ -45,7 +45,7 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
                     : LoadBalancerDriver.ifMine(
                         calls,
                         attempt,
-                        answer.targetGroups().get(0).targetGroupArn(),
+                        answer.targetGroups().getFirst().targetGroupArn(),
                         "target group " + name));
   }
 
@@ -76,7 +76,7 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
                             .healthyThresholdCount(group.healthy())
                             .unhealthyThresholdCount(group.unhealthy())
                             .tags(LoadBalancerDriver.tags(group.tags()))))
-        .map(answer -> answer.targetGroups().get(0).targetGroupArn());
+        .map(answer -> answer.targetGroups().getFirst().targetGroupArn());
   }
 
   @Override
@@ -92,7 +92,7 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
     return check(attempt, id, group)
         .call(() -> BalancerTags.elb(calls, attempt, id, group.tags()))
         .flatMap(
-            checked ->
+            _ ->
                 calls.elb(
                     attempt.account(),
                     AwsCalls.WRITE,
@@ -100,7 +100,7 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
                     elb ->
                         elb.modifyTargetGroupAttributes(
                             r -> r.targetGroupArn(id).attributes(attributes))))
-        .map(done -> PartOutcome.ready(id, Map.of("name", group.name())));
+        .map(_ -> PartOutcome.ready(id, Map.of("name", group.name())));
   }
 
   private Uni<Void> check(PartTry attempt, String id, Params.TargetGroup group) {
@@ -195,6 +195,6 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
             AwsCalls.WRITE,
             "DeleteTargetGroup " + id,
             elb -> elb.deleteTargetGroup(r -> r.targetGroupArn(id)))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 }

@@ -34,6 +34,6 @@ public final class AccountPlans {
 
   private Uni<GetAccountPlanStateResponse> read(Account account) {
     return Uni.createFrom()
-        .completionStage(() -> clients.freeTier(account).getAccountPlanState(r -> {}));
+        .completionStage(() -> clients.freeTier(account).getAccountPlanState(_ -> {}));
   }
 }

@@ -79,7 +79,7 @@ public final class AwsAccountProbe implements AccountProbe {
     // No work waits for another timeout.
     known.askAt = Long.MAX_VALUE;
     return known.identity.invoke(
-        () -> ask(account, known).subscribe().with(kept -> {}, dropped -> {}));
+        () -> ask(account, known).subscribe().with(_ -> {}, _ -> {}));
   }
 
   private Uni<AccountIdentity> ask(Account account, Answer answer) {
@@ -103,7 +103,7 @@ public final class AwsAccountProbe implements AccountProbe {
                         }))
         .map(number -> describe(number, caller))
         .onItemOrFailure()
-        .invoke((identity, failure) -> keep(account, answer, identity));
+        .invoke((identity, _) -> keep(account, answer, identity));
   }
 
   /**

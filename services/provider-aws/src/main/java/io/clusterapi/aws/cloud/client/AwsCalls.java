@@ -281,7 +281,7 @@ public final class AwsCalls {
                     limit,
                     Repetition.READS,
                     action,
-                    () -> clients.prepare(account).map(ready -> signature.get())));
+                    () -> clients.prepare(account).map(_ -> signature.get())));
   }
 
   public AwsSettings settings() {
@@ -329,7 +329,7 @@ public final class AwsCalls {
   public static <P> Optional<P> applied(PartWatchRequest part, Class<P> type) {
     try {
       return Optional.ofNullable(Mapper.json().readValue(part.parameters(), type));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       return Optional.empty();
     }
   }

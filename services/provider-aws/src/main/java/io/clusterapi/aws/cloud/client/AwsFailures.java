@@ -342,7 +342,7 @@ public final class AwsFailures {
   private static Optional<Duration> seconds(String header) {
     try {
       return Optional.of(Duration.ofSeconds(Long.parseLong(header.trim())));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return Optional.empty();
     }
   }

@@ -56,7 +56,7 @@ public final class Retagging {
     // DeleteTags without keys would remove every tag.
     Uni<Void> removed =
         keys.isEmpty() ? Uni.createFrom().voidItem() : remove.apply(keys).replaceWithVoid();
-    return removed.flatMap(done -> add.get().replaceWithVoid());
+    return removed.flatMap(_ -> add.get().replaceWithVoid());
   }
 
   /** AWS has refused to set any other key, and would refuse to remove it. */

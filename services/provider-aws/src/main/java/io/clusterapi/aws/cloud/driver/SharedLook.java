@@ -83,7 +83,7 @@ public final class SharedLook {
 
   private Asked begin(Key key) {
     Asked asked = new Asked();
-    asked.answer = calls.pause(GATHERING).flatMap(waited -> look(key)).plug(SharedAnswer::of);
+    asked.answer = calls.pause(GATHERING).flatMap(_ -> look(key)).plug(SharedAnswer::of);
     return asked;
   }
 
@@ -107,7 +107,7 @@ public final class SharedLook {
         .filter(one -> part(tags.apply(one)).isPresent())
         .collect(
             Collectors.toMap(
-                one -> part(tags.apply(one)).orElseThrow(), id, (first, other) -> first));
+                one -> part(tags.apply(one)).orElseThrow(), id, (first, _) -> first));
   }
 
   private static Optional<String> part(List<Tag> tags) {

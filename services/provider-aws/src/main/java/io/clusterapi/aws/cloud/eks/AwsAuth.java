@@ -75,7 +75,7 @@ final class AwsAuth {
             declared.path(list).forEach(entries::add);
           });
     }
-    annotations.compute(DECLARED, (key, old) -> now.isEmpty() ? null : String.join("\n", now));
+    annotations.compute(DECLARED, (_, _) -> now.isEmpty() ? null : String.join("\n", now));
   }
 
   private static String principal(JsonNode entry) {
@@ -97,7 +97,7 @@ final class AwsAuth {
       if (entries.isArray() || entries.isMissingNode() || entries.isNull()) {
         return entries.valueStream().toList();
       }
-    } catch (JsonProcessingException malformed) {
+    } catch (JsonProcessingException _) {
       // refused below
     }
     throw new WorkloadException(

@@ -55,7 +55,7 @@ final class EksAddonDriver extends EksDriver {
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
     return LimitedCalls.absentIfUnknown(describe(attempt.account(), id(attempt)))
-        .map(found -> Optional.ofNullable(found).map(addon -> id(attempt)));
+        .map(found -> Optional.ofNullable(found).map(_ -> id(attempt)));
   }
 
   @Override

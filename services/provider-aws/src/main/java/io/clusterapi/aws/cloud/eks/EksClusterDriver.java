@@ -103,7 +103,7 @@ final class EksClusterDriver extends EksDriver {
                     eks -> eks.createCluster(request.build())))
         .map(answer -> answer.cluster().name())
         .onFailure(failure -> CloudException.is(failure, Category.IN_USE))
-        .transform(failure -> EksNameDriver.taken(wanted.name()));
+        .transform(_ -> EksNameDriver.taken(wanted.name()));
   }
 
   @Override

@@ -82,7 +82,7 @@ final class EksIdentityProviderDriver extends EksDriver {
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
     return LimitedCalls.absentIfUnknown(describe(attempt, id(attempt)))
-        .map(found -> Optional.ofNullable(found).map(config -> id(attempt)));
+        .map(found -> Optional.ofNullable(found).map(_ -> id(attempt)));
   }
 
   @Override

@@ -115,7 +115,7 @@ final class EksPodIdentityDriver extends EksDriver {
             answer ->
                 answer.associations().isEmpty()
                     ? null
-                    : id(cluster, answer.associations().get(0).associationId()));
+                    : id(cluster, answer.associations().getFirst().associationId()));
   }
 
   @Override
@@ -146,7 +146,7 @@ final class EksPodIdentityDriver extends EksDriver {
         .map(answer -> id(cluster, answer.association().associationId()))
         .onFailure(failure -> CloudException.is(failure, Category.IN_USE))
         .transform(
-            failure ->
+            _ ->
                 AwsFailures.exception(
                     Category.NOT_YET,
                     ("spec.podIdentityAssociations: the ServiceAccount %s already has an association"

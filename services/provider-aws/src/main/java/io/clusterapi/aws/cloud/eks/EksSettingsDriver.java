@@ -155,7 +155,7 @@ final class EksSettingsDriver extends EksDriver {
             cluster -> {
               boolean active = cluster.status() == ClusterStatus.ACTIVE;
               return AwsCalls.applied(part, EksParams.Settings.class)
-                  .filter(any -> active)
+                  .filter(_ -> active)
                   .flatMap(wanted -> next(cluster, wanted))
                   .map(
                       step ->

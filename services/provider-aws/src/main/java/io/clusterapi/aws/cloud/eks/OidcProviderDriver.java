@@ -60,7 +60,7 @@ final class OidcProviderDriver implements PartDriver {
                         found ->
                             Optional.of(arn)
                                 .filter(
-                                    any ->
+                                    _ ->
                                         found != null
                                             && EksDriver.isMine(IamTags.map(found), attempt))));
   }

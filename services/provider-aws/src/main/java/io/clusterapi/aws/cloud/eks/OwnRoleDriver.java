@@ -111,7 +111,7 @@ public final class OwnRoleDriver implements PartDriver {
         .map(answer -> answer.role().arn())
         .onFailure(failure -> CloudException.is(failure, Category.ALREADY_EXISTS))
         .transform(
-            failure ->
+            _ ->
                 AwsFailures.exception(
                     Category.ALREADY_EXISTS,
                     ("spec.roleName: the provider cannot attach policies to the existing role %s, because it"
@@ -188,7 +188,7 @@ public final class OwnRoleDriver implements PartDriver {
                         iam -> iam.attachRolePolicy(r -> r.roleName(role).policyArn(policy)))
                     .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
                     .transform(
-                        failure ->
+                        _ ->
                             AwsFailures.exception(
                                 Category.NOT_YET,
                                 ("spec.roleAdditionalPolicies: the IAM policy %s does not"

@@ -37,7 +37,7 @@ public final class AwsImageSource implements ImageSource {
     Params.Image image = query.parameters(Params.Image.class);
     Account account = query.account();
     if (!query.pinnable()) {
-      return byId(account, image.id()).map(found -> toFound(image.id(), found, any -> true));
+      return byId(account, image.id()).map(found -> toFound(image.id(), found, _ -> true));
     }
     return architecture(account, image.type())
         .flatMap(
@@ -74,7 +74,7 @@ public final class AwsImageSource implements ImageSource {
         .flatMap(
             all -> {
               if (all.stream().allMatch(one -> one.deprecationTime() == null)) {
-                return Uni.createFrom().item(toFound(key, all, any -> true));
+                return Uni.createFrom().item(toFound(key, all, _ -> true));
               }
               return search
                   .find(image.version(), cpu)
@@ -100,7 +100,7 @@ public final class AwsImageSource implements ImageSource {
                     "The SSM parameter %s does not refer to an available image"
                         .formatted(parameter));
               }
-              Image recommended = found.get(0);
+              Image recommended = found.getFirst();
               return new ImageSearch(calls, account, image)
                   .describe(
                       recommended.ownerId(),

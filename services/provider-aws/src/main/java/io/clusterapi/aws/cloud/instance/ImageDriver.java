@@ -156,7 +156,7 @@ public final class ImageDriver extends LookedUpDriver {
         .flatMap(
             found -> {
               if (!found.isEmpty()) {
-                return Uni.createFrom().item(Optional.of(found.get(0).imageId()));
+                return Uni.createFrom().item(Optional.of(found.getFirst().imageId()));
               }
               Diagnosis problem =
                   Diagnosis.of(

@@ -140,7 +140,7 @@ public final class InstanceDriver extends Ec2Driver {
             userData ->
                 run(attempt, instance, userData, attempt.token())
                     .onFailure(InstanceDriver::otherParameters)
-                    .recoverWithUni(mismatch -> runAnew(attempt, instance, userData)));
+                    .recoverWithUni(_ -> runAnew(attempt, instance, userData)));
   }
 
   private Uni<String> run(
@@ -161,7 +161,7 @@ public final class InstanceDriver extends Ec2Driver {
             AwsCalls.RUN,
             "RunInstances for " + attempt.owner().name(),
             ec2 -> ec2.runInstances(request))
-        .map(answer -> answer.instances().get(0).instanceId());
+        .map(answer -> answer.instances().getFirst().instanceId());
   }
 
   /**
@@ -181,7 +181,7 @@ public final class InstanceDriver extends Ec2Driver {
                 return Uni.createFrom().item(alive.get().instanceId());
               }
               if (!found.isEmpty()) {
-                throw AwsFailures.exception(Category.ENDED, ended(found.get(0)));
+                throw AwsFailures.exception(Category.ENDED, ended(found.getFirst()));
               }
               if (!absences.believed(attempt.token())) {
                 throw AwsFailures.exception(
@@ -235,8 +235,8 @@ public final class InstanceDriver extends Ec2Driver {
         .flatMap(
             found ->
                 groups(attempt.account(), found, wanted)
-                    .flatMap(done -> retag(attempt, found, wanted.tags()))
-                    .map(done -> outcome(found)));
+                    .flatMap(_ -> retag(attempt, found, wanted.tags()))
+                    .map(_ -> outcome(found)));
   }
 
   /**
@@ -310,7 +310,7 @@ public final class InstanceDriver extends Ec2Driver {
             AwsCalls.WRITE,
             "TerminateInstances " + id,
             ec2 -> ec2.terminateInstances(r -> r.instanceIds(id)))
-        .map(done -> PartOutcome.going(id));
+        .map(_ -> PartOutcome.going(id));
   }
 
   @Override

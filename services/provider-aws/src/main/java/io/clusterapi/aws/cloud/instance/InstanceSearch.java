@@ -59,13 +59,13 @@ public final class InstanceSearch {
    */
   private Uni<String> subnet(Account account, Params.Instance instance) {
     Params.Search search = instance.search();
-    Params.Filter last = search.subnet().get(search.subnet().size() - 1);
+    Params.Filter last = search.subnet().getLast();
     Optional<String> zone =
         Optional.of(last)
             .filter(filter -> filter.name().equals(ZONE))
             .map(Params.Filter::values)
             .filter(values -> values.size() == 1)
-            .map(values -> values.get(0))
+            .map(values -> values.getFirst())
             .filter(name -> name.matches("[a-z0-9-]+"));
     List<Params.Filter> others =
         search.subnet().subList(0, search.subnet().size() - (zone.isPresent() ? 1 : 0));
@@ -75,7 +75,7 @@ public final class InstanceSearch {
             found ->
                 found.size() > 1 && Boolean.TRUE.equals(instance.publicIp())
                     ? preferPublic(account, found)
-                    : Uni.createFrom().item(found.get(0)))
+                    : Uni.createFrom().item(found.getFirst()))
         .map(Subnet::subnetId);
   }
 
@@ -147,8 +147,8 @@ public final class InstanceSearch {
   }
 
   private Uni<Subnet> preferPublic(Account account, List<Subnet> found) {
-    return PublicSubnets.of(calls, account, found.get(0).vpcId())
-        .map(open -> found.stream().filter(open::contains).findFirst().orElse(found.get(0)));
+    return PublicSubnets.of(calls, account, found.getFirst().vpcId())
+        .map(open -> found.stream().filter(open::contains).findFirst().orElse(found.getFirst()));
   }
 
   private Uni<List<String>> groups(Account account, Params.Search search) {

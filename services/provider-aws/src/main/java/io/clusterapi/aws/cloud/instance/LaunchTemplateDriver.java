@@ -146,7 +146,7 @@ public final class LaunchTemplateDriver implements PartDriver {
                                   attempt.account(),
                                   id,
                                   wanted.pinned() == null ? versions : List.of())
-                              .flatMap(done -> addVersion(attempt, id, wanted)));
+                              .flatMap(_ -> addVersion(attempt, id, wanted)));
             })
         .map(
             number ->
@@ -271,7 +271,7 @@ public final class LaunchTemplateDriver implements PartDriver {
             AwsCalls.WRITE,
             "DeleteLaunchTemplate " + id,
             ec2 -> ec2.deleteLaunchTemplate(r -> r.launchTemplateId(id)))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   /** EC2 has no filter for the identifier, and a list of identifiers fails if one is gone. */

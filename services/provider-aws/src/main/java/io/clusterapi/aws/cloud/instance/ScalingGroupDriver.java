@@ -151,11 +151,11 @@ public final class ScalingGroupDriver implements PartDriver {
         .flatMap(
             group ->
                 update(attempt, wanted)
-                    .flatMap(done -> suspendRebalancing(account, group))
-                    .flatMap(done -> terminate(account, released(group, wanted.released())))
-                    .flatMap(done -> hooks.apply(account, wanted))
-                    .flatMap(done -> untag(account, name, attempt.removedTags()))
-                    .flatMap(done -> tag(attempt, group, wanted)))
+                    .flatMap(_ -> suspendRebalancing(account, group))
+                    .flatMap(_ -> terminate(account, released(group, wanted.released())))
+                    .flatMap(_ -> hooks.apply(account, wanted))
+                    .flatMap(_ -> untag(account, name, attempt.removedTags()))
+                    .flatMap(_ -> tag(attempt, group, wanted)))
         .replaceWith(PartOutcome.pending(name, LifecycleHooks.attributes(wanted)));
   }
 
@@ -269,7 +269,7 @@ public final class ScalingGroupDriver implements PartDriver {
             "DeleteAutoScalingGroup " + name,
             client ->
                 client.deleteAutoScalingGroup(r -> r.autoScalingGroupName(name).forceDelete(true)))
-        .map(done -> PartOutcome.going(name));
+        .map(_ -> PartOutcome.going(name));
   }
 
   @Override

@@ -64,7 +64,7 @@ public final class EgressGatewayDriver extends Ec2Driver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Map<String, String> tags = attempt.parameters(Params.InternetGateway.class).tags();
-    return Retagging.ec2(calls, attempt, id, tags).map(done -> PartOutcome.ready(id, Map.of()));
+    return Retagging.ec2(calls, attempt, id, tags).map(_ -> PartOutcome.ready(id, Map.of()));
   }
 
   @Override
@@ -75,7 +75,7 @@ public final class EgressGatewayDriver extends Ec2Driver {
             AwsCalls.WRITE,
             "DeleteEgressOnlyInternetGateway " + id,
             ec2 -> ec2.deleteEgressOnlyInternetGateway(r -> r.egressOnlyInternetGatewayId(id)))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   /** This call has no filter for identifiers, but it leaves unknown ones out. */

@@ -91,7 +91,7 @@ public final class ElasticIpDriver extends Ec2Driver {
                 throw AwsFailures.exception(
                     Category.NOT_FOUND, "The address " + id + " was not found in AWS");
               }
-              String ip = answer.addresses().get(0).publicIp();
+              String ip = answer.addresses().getFirst().publicIp();
               return PartOutcome.ready(id, Map.of("publicIp", ip));
             })
         .call(
@@ -108,7 +108,7 @@ public final class ElasticIpDriver extends Ec2Driver {
             AwsCalls.WRITE,
             "ReleaseAddress " + id,
             ec2 -> ec2.releaseAddress(r -> r.allocationId(id)))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   @Override

@@ -73,10 +73,10 @@ public final class InternetGatewayDriver extends Ec2Driver {
                 "AttachInternetGateway %s to %s".formatted(id, vpc),
                 ec2 -> ec2.attachInternetGateway(r -> r.internetGatewayId(id).vpcId(vpc))))
         .flatMap(
-            done ->
+            _ ->
                 Retagging.ec2(
                     calls, attempt, id, attempt.parameters(Params.InternetGateway.class).tags()))
-        .map(done -> PartOutcome.ready(id, Map.of()));
+        .map(_ -> PartOutcome.ready(id, Map.of()));
   }
 
   @Override
@@ -92,13 +92,13 @@ public final class InternetGatewayDriver extends Ec2Driver {
                 .onFailure(InternetGatewayDriver::notAttached)
                 .recoverWithNull())
         .flatMap(
-            done ->
+            _ ->
                 calls.ec2(
                     attempt.account(),
                     AwsCalls.WRITE,
                     "DeleteInternetGateway " + id,
                     ec2 -> ec2.deleteInternetGateway(r -> r.internetGatewayId(id))))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   // An earlier try detached it, or it was never attached.

@@ -85,7 +85,7 @@ public final class NatGatewayDriver extends Ec2Driver {
             AwsCalls.WRITE,
             "DeleteNatGateway " + id,
             ec2 -> ec2.deleteNatGateway(r -> r.natGatewayId(id)))
-        .map(done -> PartOutcome.going(id));
+        .map(_ -> PartOutcome.going(id));
   }
 
   @Override

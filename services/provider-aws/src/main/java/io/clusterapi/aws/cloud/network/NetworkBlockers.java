@@ -49,11 +49,11 @@ final class NetworkBlockers {
 
   /** An internet gateway stays attached while anything in the VPC has a public address. */
   Uni<List<Blocker>> ofGateway(String vpc) {
-    return find(one -> true, "vpc-id", vpc, Type.CLASSIC_BALANCER, Type.BALANCER, Type.INSTANCE);
+    return find(_ -> true, "vpc-id", vpc, Type.CLASSIC_BALANCER, Type.BALANCER, Type.INSTANCE);
   }
 
   Uni<List<Blocker>> ofVpc(String id) {
-    return find(one -> true, "vpc-id", id, Type.SUBNET, Type.SECURITY_GROUP);
+    return find(_ -> true, "vpc-id", id, Type.SUBNET, Type.SECURITY_GROUP);
   }
 
   /**

@@ -101,9 +101,9 @@ public final class RouteTableDriver extends Ec2Driver {
                             route(attempt, found, route.getKey(), attempt.input(route.getValue())))
                     .onItem()
                     .ignoreAsUni()
-                    .flatMap(done -> associate(attempt, id, subnet, found)))
-        .flatMap(done -> Retagging.ec2(calls, attempt, id, table.tags()))
-        .map(done -> PartOutcome.ready(id, Map.of("subnet", subnet)));
+                    .flatMap(_ -> associate(attempt, id, subnet, found)))
+        .flatMap(_ -> Retagging.ec2(calls, attempt, id, table.tags()))
+        .map(_ -> PartOutcome.ready(id, Map.of("subnet", subnet)));
   }
 
   // On the first try the table was just created and is empty. If it is not, AWS refuses a second
@@ -243,13 +243,13 @@ public final class RouteTableDriver extends Ec2Driver {
                     .onItem()
                     .ignoreAsUni())
         .flatMap(
-            done ->
+            _ ->
                 calls.ec2(
                     attempt.account(),
                     AwsCalls.WRITE,
                     "DeleteRouteTable " + id,
                     ec2 -> ec2.deleteRouteTable(r -> r.routeTableId(id))))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   @Override

@@ -78,7 +78,7 @@ public final class SecurityGroupDriver extends Ec2Driver {
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.SecurityGroup group = attempt.parameters(Params.SecurityGroup.class);
     return Retagging.ec2(calls, attempt, id, group.tags())
-        .map(done -> PartOutcome.ready(id, Map.of("name", group.name())));
+        .map(_ -> PartOutcome.ready(id, Map.of("name", group.name())));
   }
 
   @Override
@@ -89,7 +89,7 @@ public final class SecurityGroupDriver extends Ec2Driver {
             AwsCalls.WRITE,
             "DeleteSecurityGroup " + id,
             ec2 -> ec2.deleteSecurityGroup(r -> r.groupId(id)))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   @Override

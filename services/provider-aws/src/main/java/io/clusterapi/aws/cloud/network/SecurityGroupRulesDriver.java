@@ -88,7 +88,7 @@ public final class SecurityGroupRulesDriver implements PartDriver {
                 .onFailure(failure -> CloudException.is(failure, Category.ALREADY_EXISTS))
                 .recoverWithUni(() -> bring(attempt.account(), id, declared, shared))
             : bring(attempt.account(), id, declared, shared);
-    return done.map(set -> PartOutcome.ready(id, Map.of()));
+    return done.map(_ -> PartOutcome.ready(id, Map.of()));
   }
 
   private static boolean shared(Params.SecurityGroupRules rules) {
@@ -109,7 +109,7 @@ public final class SecurityGroupRulesDriver implements PartDriver {
                       missing.add(IngressRules.permission(rule, text));
                     }
                   });
-              return authorize(account, id, missing).flatMap(done -> revoke(account, id, extra));
+              return authorize(account, id, missing).flatMap(_ -> revoke(account, id, extra));
             });
   }
 
@@ -201,8 +201,8 @@ public final class SecurityGroupRulesDriver implements PartDriver {
         .flatMap(
             found ->
                 revoke(attempt.account(), id, permissions(found))
-                    .flatMap(done -> revokeUnseen(attempt, id, found)))
-        .map(done -> PartOutcome.gone());
+                    .flatMap(_ -> revokeUnseen(attempt, id, found)))
+        .map(_ -> PartOutcome.gone());
   }
 
   // A describe call may miss existing rules, and a rule that stays prevents the deletion of every

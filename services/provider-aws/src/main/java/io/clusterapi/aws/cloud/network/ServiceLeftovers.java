@@ -112,7 +112,7 @@ final class ServiceLeftovers {
         .onItem()
         .ignoreAsUni()
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .transform(failure -> changed());
+        .transform(_ -> changed());
   }
 
   // Subnets are deleted concurrently, so one deletion may remove load balancers that another has

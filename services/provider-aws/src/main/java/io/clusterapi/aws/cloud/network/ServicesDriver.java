@@ -50,7 +50,7 @@ public final class ServicesDriver implements PartDriver {
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return new ServiceLeftovers(calls, attempt, id, false)
         .removeAll()
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   @Override

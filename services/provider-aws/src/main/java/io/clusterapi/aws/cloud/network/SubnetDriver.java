@@ -106,8 +106,8 @@ public final class SubnetDriver extends Ec2Driver {
                     ec2 -> ec2.modifySubnetAttribute(r -> setting.accept(r.subnetId(id)))))
         .onItem()
         .ignoreAsUni()
-        .flatMap(done -> Retagging.ec2(calls, attempt, id, subnet.tags()))
-        .map(done -> PartOutcome.ready(id, attributes));
+        .flatMap(_ -> Retagging.ec2(calls, attempt, id, subnet.tags()))
+        .map(_ -> PartOutcome.ready(id, attributes));
   }
 
   /** AWS takes one attribute in a call. */
@@ -145,8 +145,8 @@ public final class SubnetDriver extends Ec2Driver {
             refusal ->
                 new ServiceLeftovers(calls, attempt, attempt.input(PartKinds.KEY_VPC), true)
                     .removeBalancers()
-                    .flatMap(done -> Uni.createFrom().failure(refusal)))
-        .map(done -> PartOutcome.gone());
+                    .flatMap(_ -> Uni.createFrom().failure(refusal)))
+        .map(_ -> PartOutcome.gone());
   }
 
   @Override

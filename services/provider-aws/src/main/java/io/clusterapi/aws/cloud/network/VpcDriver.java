@@ -80,15 +80,15 @@ public final class VpcDriver extends Ec2Driver {
     boolean again = attempt.request().verb() == Verb.UPDATE;
     // DNS queries are enabled in every new VPC, so only a repeated try sets this.
     return (again ? attribute(account, id, r -> r.enableDnsSupport(v -> v.value(true))) : nothing())
-        .flatMap(done -> attribute(account, id, r -> r.enableDnsHostnames(v -> v.value(true))))
+        .flatMap(_ -> attribute(account, id, r -> r.enableDnsHostnames(v -> v.value(true))))
         .flatMap(
-            done ->
+            _ ->
                 Boolean.TRUE.equals(vpc.closedDefaultGroup())
                     ? closeDefaultGroup(account, id)
                     : nothing())
-        .flatMap(done -> Retagging.ec2(calls, attempt, id, vpc.tags()))
+        .flatMap(_ -> Retagging.ec2(calls, attempt, id, vpc.tags()))
         .flatMap(
-            done ->
+            _ ->
                 vpc.ipv6() == null
                     ? Uni.createFrom().item(Map.of("cidr", vpc.cidr()))
                     : awaitIpv6(account, id)
@@ -188,7 +188,7 @@ public final class VpcDriver extends Ec2Driver {
               return group.ipPermissionsEgress().isEmpty()
                   ? in
                   : in.flatMap(
-                          done ->
+                          _ ->
                               calls.ec2(
                                   account,
                                   AwsCalls.AUTHORIZE,
@@ -217,7 +217,7 @@ public final class VpcDriver extends Ec2Driver {
                     AwsCalls.WRITE,
                     "DeleteVpc " + id,
                     ec2 -> ec2.deleteVpc(r -> r.vpcId(id))))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   /** For an existing VPC, {@link ServicesDriver} lists what is destroyed. */

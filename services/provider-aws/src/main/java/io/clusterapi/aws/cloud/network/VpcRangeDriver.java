@@ -91,7 +91,7 @@ public final class VpcRangeDriver implements PartDriver {
             AwsCalls.WRITE,
             "DisassociateVpcCidrBlock " + id,
             ec2 -> ec2.disassociateVpcCidrBlock(r -> r.associationId(id)))
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   private Uni<List<VpcCidrBlockAssociation>> associations(PartTry attempt) {

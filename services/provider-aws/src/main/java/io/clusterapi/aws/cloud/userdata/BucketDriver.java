@@ -90,7 +90,7 @@ public final class BucketDriver implements PartDriver {
                 bucket.prefix() == null ? Map.of() : Map.of(BucketParts.PREFIX, bucket.prefix())))
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(
-            failure ->
+            _ ->
                 AwsFailures.exception(
                     Category.NOT_YET,
                     "spec.s3Bucket.name: S3 cannot find the bucket %s; the provider tries again"

@@ -77,6 +77,6 @@ record BucketMark(String namespace, Map<String, List<String>> readers, boolean f
             Stream.of(BucketParts.prefix(namespace) + folder, folder)
                 .limit(flat ? 2 : 1)
                 .forEach(
-                    path -> all.computeIfAbsent(path, any -> new TreeSet<>()).addAll(profiles)));
+                    path -> all.computeIfAbsent(path, _ -> new TreeSet<>()).addAll(profiles)));
   }
 }

@@ -92,7 +92,7 @@ public final class IgnitionObjectDriver implements PartDriver {
                     AsyncRequestBody.fromBytes(data)))
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(
-            failure ->
+            _ ->
                 AwsFailures.exception(
                     Category.NOT_YET,
                     "The bucket %s does not exist: see the condition S3BucketCreated of the AWSCluster"

@@ -19,7 +19,7 @@ record SecretsManagerChunks(AwsCalls calls) implements ChunkStore {
     return create(account, name, chunk, tags)
         .onFailure(failure -> CloudException.is(failure, Category.ALREADY_EXISTS))
         .recoverWithUni(
-            () -> delete(account, name).flatMap(done -> create(account, name, chunk, tags)));
+            () -> delete(account, name).flatMap(_ -> create(account, name, chunk, tags)));
   }
 
   /** The token makes a repeated request with the same data harmless. */

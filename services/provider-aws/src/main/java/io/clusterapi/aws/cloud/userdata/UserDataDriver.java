@@ -104,7 +104,7 @@ public final class UserDataDriver implements PartDriver {
                   .onItem()
                   .ignoreAsUni()
                   .map(
-                      done ->
+                      _ ->
                           PartOutcome.ready(
                               written(attempt, id, chunks.size()),
                               Map.of("chunks", Integer.toString(chunks.size()))));
@@ -151,7 +151,7 @@ public final class UserDataDriver implements PartDriver {
             name -> store(SecretBackend.holding(id)).delete(attempt.account(), name))
         .onItem()
         .ignoreAsUni()
-        .map(done -> PartOutcome.gone());
+        .map(_ -> PartOutcome.gone());
   }
 
   @Override

@@ -70,7 +70,7 @@ public final class AwsQuotas {
     for (Launches launches : launches(cluster, machines)) {
       CpuQuota.of(launches.type(), launches.spot())
           .ifPresentOrElse(
-              quota -> byQuota.computeIfAbsent(quota, key -> new ArrayList<>()).add(launches),
+              quota -> byQuota.computeIfAbsent(quota, _ -> new ArrayList<>()).add(launches),
               () -> probes.add(ofUnknownFamily(launches, site.account())));
     }
     byQuota.forEach((quota, all) -> probes.add(ofCpus(quota, all, site.account())));
@@ -94,7 +94,7 @@ public final class AwsQuotas {
   private static Probe<?> ofCpus(CpuQuota quota, List<Launches> all, Account account) {
     String remedy = "Use fewer or smaller machines, or ask AWS to raise the quota " + quota.code();
     return new Probe<>(
-        new Question(Subjects.QUOTA, all.get(0).field(), remedy),
+        new Question(Subjects.QUOTA, all.getFirst().field(), remedy),
         account,
         new CpusLeft(quota, all.stream().map(Launches::type).collect(Collectors.toSet())),
         false,
@@ -187,7 +187,7 @@ public final class AwsQuotas {
   /** The first type stands for all. Auto Scaling rounds the On-Demand share up. */
   private static List<Launches> ofMixed(
       FieldRef field, PoolParams.MixedInstances mixed, String ofTemplate, long count) {
-    String type = mixed.types().isEmpty() ? ofTemplate : mixed.types().get(0);
+    String type = mixed.types().isEmpty() ? ofTemplate : mixed.types().getFirst();
     long spot =
         Math.max(0, count - mixed.onDemandBase()) * (100 - mixed.onDemandPercentage()) / 100;
     return List.of(

@@ -67,7 +67,7 @@ public final class InstanceTypeCheck {
         question,
         site,
         new Offerings(type, List.of()),
-        offered -> question.passed("AWS offers %s in %s".formatted(type, site.account().scope())));
+        _ -> question.passed("AWS offers %s in %s".formatted(type, site.account().scope())));
   }
 
   /**

@@ -201,6 +201,6 @@ class AwsPagesTest {
 
     assertThat(await(InstanceTypes.find(calls, ACCOUNT, "m99.large"))).isPresent();
 
-    assertThat(requests.get(0)).contains("InstanceType.1=m99.large").doesNotContain("Filter");
+    assertThat(requests.getFirst()).contains("InstanceType.1=m99.large").doesNotContain("Filter");
   }
 }

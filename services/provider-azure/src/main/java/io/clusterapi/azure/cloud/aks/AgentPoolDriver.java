@@ -98,7 +98,7 @@ final class AgentPoolDriver implements PartDriver {
                   throw busy(id);
                 }
               }
-              return found.filter(pool -> pool.belongsTo(attempt.owner().mark())).map(pool -> id);
+              return found.filter(pool -> pool.belongsTo(attempt.owner().mark())).map(_ -> id);
             });
   }
 
@@ -160,7 +160,7 @@ final class AgentPoolDriver implements PartDriver {
   private Uni<PartOutcome> takeStep(PartTry attempt, String id, FoundAgentPool found) {
     AgentPool wanted = attempt.parameters(AgentPool.class);
     List<String> removed = attempt.removedPaths("properties"::equals);
-    Optional<Step> step = found.next(wanted, removed).filter(any -> found.takesWrites());
+    Optional<Step> step = found.next(wanted, removed).filter(_ -> found.takesWrites());
     Uni<PartOutcome> outcome =
         step.map(
                 next ->
@@ -239,7 +239,7 @@ final class AgentPoolDriver implements PartDriver {
 
   private Multi<Sighting> sightAll(
       Account account, List<PartWatchRequest> pools, List<ObjectNode> operations) {
-    return readCluster(account, pools.get(0).id())
+    return readCluster(account, pools.getFirst().id())
         .onItem()
         .transformToMulti(
             cluster ->

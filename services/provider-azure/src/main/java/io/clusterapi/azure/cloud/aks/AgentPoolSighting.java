@@ -86,7 +86,7 @@ record AgentPoolSighting(PartWatchRequest part, FoundAgentPool found, JsonNode o
             ? found.members().size()
             : found.count(),
         AgentPoolState.of(part.attributes())
-            .filter(before -> !succeeded)
+            .filter(_ -> !succeeded)
             .map(AgentPoolState::version)
             .orElse(AgentPoolDocument.runningVersion(profile)),
         found.state().startsWith("Upgrading"),

@@ -67,7 +67,7 @@ final class ContainerDriver extends EmbeddedDriver {
     return calls
         .contents(account, group)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .transform(failure -> lookingAgain(group))
+        .transform(_ -> lookingAgain(group))
         .onItem()
         .transformToMulti(all -> Multi.createFrom().iterable(all))
         .select()

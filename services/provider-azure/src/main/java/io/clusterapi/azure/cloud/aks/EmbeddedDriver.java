@@ -160,7 +160,7 @@ abstract class EmbeddedDriver implements PartDriver {
 
   private Uni<PartOutcome> update(PartTry attempt, AksParams.Resource wanted, ObjectNode found) {
     String id = wanted.id();
-    List<String> removed = attempt.removedPaths(field -> true);
+    List<String> removed = attempt.removedPaths(_ -> true);
     String differences = ArmDifferences.summarize(found, wanted.body());
     boolean removes = ArmUpdate.hasRemoved(found, removed);
     boolean differs =

@@ -30,7 +30,7 @@ public record IssuedKubeconfig(String text, String cluster, String server, Strin
           first.path("name").asText(),
           first.requiredAt("/cluster/server").asText(),
           first.at("/cluster/certificate-authority-data").asText());
-    } catch (JsonProcessingException | IllegalArgumentException quotesTheKey) {
+    } catch (JsonProcessingException | IllegalArgumentException _) {
       throw AzureFailures.exception(
           Category.NOT_YET,
           "",

@@ -140,7 +140,7 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
   protected DesiredParts desired(P pool, PoolContext<C> context, Parts parts) {
     return DesiredParts.soFar(
         part(pool, context)
-            .filter(any -> !isClusterLeaving(context.snapshot()))
+            .filter(_ -> !isClusterLeaving(context.snapshot()))
             .flatMap(part -> part.desired(parts, context.holds(pool)))
             .map(AgentPool::toPart)
             .stream()
@@ -166,7 +166,7 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
   protected Optional<Obstacle> findWait(P pool, PoolContext<C> context, Parts parts) {
     Optional<DeclaredPool> declared =
         DeclaredPool.of(pool, adapter, context.snapshot())
-            .filter(any -> !isClusterLeaving(context.snapshot()));
+            .filter(_ -> !isClusterLeaving(context.snapshot()));
     return declared
         .flatMap(found -> found.findNeed(parts, adapter))
         .map(why -> new Obstacle("PoolStillNeeded", why, true))
@@ -199,7 +199,7 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
         AgentPoolState.of(parts).filter(state -> !state.systemPools().isEmpty()).isPresent();
     Optional<String> kept =
         declared
-            .filter(any -> system && !isClusterLeaving(snapshot))
+            .filter(_ -> system && !isClusterLeaving(snapshot))
             .flatMap(
                 found ->
                     found.isLeaving()

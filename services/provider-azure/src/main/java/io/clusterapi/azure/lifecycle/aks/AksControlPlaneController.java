@@ -147,7 +147,7 @@ public final class AksControlPlaneController<P extends HasMetadata>
 
   private static Optional<String> findFact(AksCluster aks, String attribute) {
     return aks.id()
-        .flatMap(id -> aks.part())
+        .flatMap(_ -> aks.part())
         .map(part -> part.attribute(attribute))
         .filter(value -> !value.isEmpty());
   }

@@ -29,7 +29,7 @@ public final class AsoAdapters {
   private static Account accountOf(HasMetadata object, List<EmbeddedResource> resources) {
     return new CredentialSecret(
             object.getMetadata().getNamespace(),
-            resources.isEmpty() ? "" : resources.get(0).credentialSecret())
+            resources.isEmpty() ? "" : resources.getFirst().credentialSecret())
         .in("");
   }
 

@@ -91,6 +91,6 @@ record DeclaredPool(HasMetadata object, EmbeddedResource resource, ClusterSnapsh
                     .map(DeclaredPool::name)
                     .toList()
                     .containsAll(names))
-        .map(any -> AgentPool.describeLastSystemPool(name()));
+        .map(_ -> AgentPool.describeLastSystemPool(name()));
   }
 }

@@ -75,7 +75,7 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
             () ->
                 snapshot
                     .view(ClusterDesired.class)
-                    .filter(cluster -> !InfraContract.isClusterProvisioned(plane))
+                    .filter(_ -> !InfraContract.isClusterProvisioned(plane))
                     .flatMap(cluster -> findWrongRange(plane.getSpec().dnsServiceIP, cluster))
                     .map(found -> new Refusal(V1Beta1Conditions.READY, "InvalidRequest", found)));
   }
@@ -141,7 +141,7 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
     Optional.ofNullable(plane.getSpec().autoUpgradeProfile)
         .map(profile -> profile.upgradeChannel)
         .filter(VERSION_CHANNELS::contains)
-        .ifPresent(channel -> status.autoUpgradeVersion = status.version);
+        .ifPresent(_ -> status.autoUpgradeVersion = status.version);
     findings
         .endpoint()
         .ifPresent(found -> plane.getSpec().controlPlaneEndpoint = AsoAdapters.endpoint(found));

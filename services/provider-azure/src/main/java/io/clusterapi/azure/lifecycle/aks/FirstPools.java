@@ -31,7 +31,7 @@ public record FirstPools(PoolAdapter<?> adapter) {
     try {
       for (DeclaredPool pool : DeclaredPool.all(adapter, snapshot)) {
         pool.request()
-            .filter(any -> !pool.isLeaving() && !Marks.paused(pool.object(), Optional.empty()))
+            .filter(_ -> !pool.isLeaving() && !Marks.paused(pool.object(), Optional.empty()))
             .map(request -> pool.part(cluster, request))
             .filter(part -> part.findMistake(pool.owner()).isEmpty())
             .flatMap(part -> pool.owner().map(part::profile))

@@ -47,7 +47,7 @@ public record AgentPoolPart(
                   "%s refers to %s, but must refer to this Cluster's %s"
                       .formatted(resource.field("spec.owner"), id, parent));
     } catch (References.Unresolved unknown) {
-      return Optional.of(unknown.getMessage()).filter(any -> unknown.isMistake());
+      return Optional.of(unknown.getMessage()).filter(_ -> unknown.isMistake());
     }
   }
 
@@ -87,7 +87,7 @@ public record AgentPoolPart(
                 Optional.of(
                         "Waiting for the preflight checks of MachinePool "
                             + request.getMeta().getName())
-                    .filter(any -> request.getLaunch() == null));
+                    .filter(_ -> request.getLaunch() == null));
   }
 
   /** Says so if the pool's version is ahead of the running control plane. */
@@ -114,7 +114,7 @@ public record AgentPoolPart(
     }
     Optional<String> next = findSkew().isEmpty() ? Optional.of(launchVersion()) : findStep(known);
     String version =
-        next.filter(any -> !exists || !held).or(() -> applied.map(AgentPool::version)).orElse("");
+        next.filter(_ -> !exists || !held).or(() -> applied.map(AgentPool::version)).orElse("");
     return Optional.of(describe(request.getCapacity(), version));
   }
 

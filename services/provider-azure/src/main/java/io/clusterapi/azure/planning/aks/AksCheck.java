@@ -224,7 +224,7 @@ public record AksCheck(
         permissions -> {
           Finding found =
               entra.path("enableAzureRBAC").asBoolean()
-                  ? byRole.judge().apply(permissions).get(0)
+                  ? byRole.judge().apply(permissions).getFirst()
                   : field.failed(
                       Subjects.RIGHTS,
                       "The cluster has neither local accounts nor Azure RBAC enabled",

@@ -111,7 +111,7 @@ public final class ArmDifferences {
       return TIME.matcher(text).matches()
           ? OffsetDateTime.parse(text).toInstant().toString()
           : text.strip();
-    } catch (DateTimeParseException noTime) {
+    } catch (DateTimeParseException _) {
       return text;
     }
   }

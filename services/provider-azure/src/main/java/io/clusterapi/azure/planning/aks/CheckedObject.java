@@ -26,7 +26,7 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
   FieldRef loginField() {
     return field(
         CredentialSecret.of(declaration.login()).isPresent()
-            ? declaration.resources().get(0).field("metadata.annotations")
+            ? declaration.resources().getFirst().field("metadata.annotations")
             : "spec.identityRef");
   }
 
@@ -34,7 +34,7 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
   Optional<Probe<Account>> login() {
     return declaration.resources().stream()
         .findAny()
-        .map(any -> CredentialSecret.describe(declaration.login()))
+        .map(_ -> CredentialSecret.describe(declaration.login()))
         .map(
             source ->
                 Probe.answered(

@@ -70,7 +70,7 @@ public final class KubeconfigParts {
   }
 
   private void add(String secret, String key, AksParams.Access access) {
-    secrets.computeIfAbsent(secret, name -> new TreeMap<>()).putIfAbsent(key, access);
+    secrets.computeIfAbsent(secret, _ -> new TreeMap<>()).putIfAbsent(key, access);
   }
 
   /** The parts with those of the Secrets. While the cluster is missing, its Secrets stay. */

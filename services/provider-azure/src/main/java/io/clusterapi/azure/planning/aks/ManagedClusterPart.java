@@ -125,12 +125,12 @@ public record ManagedClusterPart(
     }
     String single = use + "Cidr";
     String first =
-        declared.path(single).asText(declared.path(single + "s").path(0).asText(ranges.get(0)));
-    if (!first.equals(ranges.get(0))) {
+        declared.path(single).asText(declared.path(single + "s").path(0).asText(ranges.getFirst()));
+    if (!first.equals(ranges.getFirst())) {
       throw new References.Unresolved(
           "%s is %s, but the Cluster declares %s for its %ss: remove one of the two ranges, or make them equal"
               .formatted(
-                  resource.field("spec.networkProfile." + single), first, ranges.get(0), use),
+                  resource.field("spec.networkProfile." + single), first, ranges.getFirst(), use),
           true);
     }
     network.put(single, first);

@@ -169,7 +169,7 @@ public final class References {
   private Optional<String> findId(Entry entry) {
     try {
       return Optional.of(id(entry));
-    } catch (Unresolved unknown) {
+    } catch (Unresolved _) {
       return Optional.empty();
     }
   }

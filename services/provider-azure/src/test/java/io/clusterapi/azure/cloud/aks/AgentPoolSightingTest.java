@@ -77,7 +77,7 @@ class AgentPoolSightingTest {
             judge(found("Succeeded", RESTING + "enableAutoScaling: true, count: 3"), Map.of(), ""));
 
     assertThat(state.count()).isOne();
-    assertThat(state.members().get(0).providerId())
+    assertThat(state.members().getFirst().providerId())
         .isEqualTo(
             "azure:///subscriptions/s/resourceGroups/mc_a/providers/Microsoft.Compute/virtualMachineScaleSets/set/virtualMachines/7");
   }

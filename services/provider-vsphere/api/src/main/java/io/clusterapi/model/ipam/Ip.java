@@ -25,7 +25,7 @@ public record Ip(BigInteger value, int bits) {
       byte[] bytes = InetAddress.getByName(text).getAddress();
       return Optional.of(new Ip(new BigInteger(1, bytes), bytes.length * Byte.SIZE))
           .filter(ip -> ip.isIpv6() == ipv6);
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return Optional.empty();
     }
   }

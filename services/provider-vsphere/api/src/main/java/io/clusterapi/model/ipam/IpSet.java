@@ -20,7 +20,7 @@ public final class IpSet {
     List<IpRange> declared = parse(pool.addresses);
     List<IpRange> withheld = new ArrayList<>(parse(pool.excludedAddresses));
     Ip.parse(pool.gateway).map(IpRange::of).ifPresent(withheld::add);
-    IpRange network = IpRange.network(declared.get(0).firstAddress(), pool.prefix);
+    IpRange network = IpRange.network(declared.getFirst().firstAddress(), pool.prefix);
     // Networks of one or two addresses reserve none (RFC 3021).
     if (!Boolean.TRUE.equals(pool.allocateReservedIPAddresses)
         && network.bits() - pool.prefix > 1) {
@@ -62,7 +62,7 @@ public final class IpSet {
     if (ranges.isEmpty()) {
       return this;
     }
-    List<IpRange> holes = merge(others, ranges.get(0).bits());
+    List<IpRange> holes = merge(others, ranges.getFirst().bits());
     List<IpRange> rest = new ArrayList<>();
     int next = 0;
     for (IpRange range : ranges) {

@@ -25,7 +25,7 @@ record AllowedServers(String list) {
     URI address;
     try {
       address = new VCenterAccount(server, "", "", "").address();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
     if (address.getHost() == null || address.getUserInfo() != null) {

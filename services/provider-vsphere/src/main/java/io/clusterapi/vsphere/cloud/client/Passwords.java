@@ -36,7 +36,7 @@ final class Passwords {
     return kept.current(
             account.account(),
             Known.class,
-            former -> credentials.of(account).map(login -> new Known(credential(login))))
+            _ -> credentials.of(account).map(login -> new Known(credential(login))))
         .map(Known::credential);
   }
 

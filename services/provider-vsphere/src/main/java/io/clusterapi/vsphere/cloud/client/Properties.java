@@ -38,7 +38,7 @@ public record Properties(ManagedObject object, Map<String, XmlNode> values) {
   static Uni<List<Properties>> read(
       VCenter vcenter, List<ManagedObject> objects, List<String> paths) {
     Xml request = new Xml().open("specSet").open("propSet");
-    request.text("type", objects.get(0).type());
+    request.text("type", objects.getFirst().type());
     paths.forEach(path -> request.text("pathSet", path));
     request.close("propSet");
     objects.forEach(

@@ -80,7 +80,7 @@ final class Session {
       next = new Attempt(digest);
       current = next;
     }
-    end(outdated).subscribe().with(done -> {});
+    end(outdated).subscribe().with(_ -> {});
     return next;
   }
 

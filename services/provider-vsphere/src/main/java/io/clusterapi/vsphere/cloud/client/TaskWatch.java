@@ -66,7 +66,7 @@ final class TaskWatch {
   }
 
   private synchronized void add(ManagedObject task, UniEmitter<? super Void> emitter) {
-    waiting.computeIfAbsent(task, key -> new Waiting()).emitters.add(emitter);
+    waiting.computeIfAbsent(task, _ -> new Waiting()).emitters.add(emitter);
     pause = FIRST_MILLIS;
     if (!looking) {
       looking = true;

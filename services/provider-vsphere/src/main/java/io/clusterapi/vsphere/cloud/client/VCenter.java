@@ -63,7 +63,7 @@ final class VCenter {
 
   /** The vCenter and the user of the session. Only a login takes a call. */
   Uni<AccountIdentity> identify() {
-    return soap.with(cookie -> passwords.credential())
+    return soap.with(_ -> passwords.credential())
         .map(
             login ->
                 AccountIdentity.ofLogin(
@@ -153,7 +153,7 @@ final class VCenter {
       return body.isBlank()
           ? com.fasterxml.jackson.databind.node.MissingNode.getInstance()
           : JSON.readTree(body);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       throw new VimFault("", 200, "vCenter's tagging API returned a response that is not JSON");
     }
   }
@@ -254,7 +254,7 @@ final class VCenter {
     XmlNode body;
     try {
       body = XmlNode.ofBody(answer.body().toString());
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new VimFault(
           "",
           answer.code(),

@@ -77,7 +77,7 @@ final class VCenters implements AutoCloseable {
       each.logout()
           .subscribe()
           .with(
-              done -> {},
+              _ -> {},
               failure ->
                   // vCenter drops an idle session after half an hour.
                   LOG.debugf("logging out of a vCenter that is not used: %s", failure));
@@ -108,7 +108,7 @@ final class VCenters implements AutoCloseable {
     for (VCenter vcenter : last) {
       try {
         vcenter.logout().await().atMost(LOGOUT);
-      } catch (io.smallrye.mutiny.TimeoutException e) {
+      } catch (io.smallrye.mutiny.TimeoutException _) {
         // vCenter does not answer; it drops an idle session by itself.
       }
     }

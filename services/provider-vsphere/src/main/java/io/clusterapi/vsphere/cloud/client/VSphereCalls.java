@@ -112,7 +112,7 @@ public final class VSphereCalls implements AutoCloseable {
             vcenter(account)
                 .about()
                 .call(
-                    about ->
+                    _ ->
                         vcenter(account)
                             .call(
                                 "FindByInventoryPath",
@@ -182,7 +182,7 @@ public final class VSphereCalls implements AutoCloseable {
     }
     return read(
         account,
-        "RetrievePropertiesEx of " + objects.size() + " " + objects.get(0).type(),
+        "RetrievePropertiesEx of " + objects.size() + " " + objects.getFirst().type(),
         () -> Properties.read(vcenter(account), objects, paths));
   }
 

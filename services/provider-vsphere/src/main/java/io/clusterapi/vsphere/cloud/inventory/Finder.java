@@ -126,8 +126,8 @@ public final class Finder {
     }
     List<String> steps = new ArrayList<>();
     for (String step : name.split("/", -1)) {
-      if (step.equals("..") && !steps.isEmpty() && !steps.get(steps.size() - 1).equals("..")) {
-        steps.remove(steps.size() - 1);
+      if (step.equals("..") && !steps.isEmpty() && !steps.getLast().equals("..")) {
+        steps.removeLast();
       } else if (!step.isEmpty() && !step.equals(".")) {
         steps.add(step);
       }

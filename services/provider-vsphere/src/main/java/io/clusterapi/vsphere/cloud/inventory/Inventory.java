@@ -123,7 +123,7 @@ public final class Inventory {
                     source.snapshot() == null
                         ? List.of(CURRENT, DEVICES)
                         : List.of(CURRENT, DEVICES, SNAPSHOTS)))
-        .map(all -> all.get(0));
+        .map(all -> all.getFirst());
   }
 
   /**
@@ -229,7 +229,7 @@ public final class Inventory {
     if (object.type().equals("OpaqueNetwork")) {
       return calls
           .properties(account, List.of(object), List.of("summary"))
-          .map(found -> found.get(0).value("summary").orElseThrow())
+          .map(found -> found.getFirst().value("summary").orElseThrow())
           .map(
               summary ->
                   new Placement.Segment(
@@ -240,7 +240,7 @@ public final class Inventory {
     }
     return calls
         .properties(account, List.of(object), List.of("key", SWITCH))
-        .map(found -> found.get(0))
+        .map(found -> found.getFirst())
         .flatMap(
             group ->
                 calls
@@ -249,7 +249,7 @@ public final class Inventory {
                         List.of(group.value(SWITCH).orElseThrow().reference()),
                         List.of("uuid"))
                     .map(
-                        found -> new Placement.Port(found.get(0).text("uuid"), group.text("key"))));
+                        found -> new Placement.Port(found.getFirst().text("uuid"), group.text("key"))));
   }
 
   /** Resolves the folder. Upstream's example calls the datacenter's own folder by its name. */
@@ -311,7 +311,7 @@ public final class Inventory {
   private Uni<ManagedObject> rootPool(Account account, ManagedObject cluster) {
     return calls
         .properties(account, List.of(cluster), List.of(ROOT_POOL))
-        .map(found -> found.get(0).value(ROOT_POOL).orElseThrow().reference());
+        .map(found -> found.getFirst().value(ROOT_POOL).orElseThrow().reference());
   }
 
   /** The compute cluster of a machine's failure domain. */
@@ -334,7 +334,7 @@ public final class Inventory {
   public Uni<Optional<ManagedObject>> owner(Account account, ManagedObject pool) {
     return calls
         .properties(account, List.of(pool), List.of(OWNER))
-        .map(found -> found.get(0).value(OWNER).map(XmlNode::reference));
+        .map(found -> found.getFirst().value(OWNER).map(XmlNode::reference));
   }
 
   public Uni<ManagedObject> object(
@@ -356,7 +356,7 @@ public final class Inventory {
   private static Finder.Found only(
       InventoryKind kind, String center, String name, String field, List<Finder.Found> found) {
     if (found.size() == 1) {
-      return found.get(0);
+      return found.getFirst();
     }
     Diagnosis problem = Diagnosis.at(field, Finder.problem(kind, center, name, found));
     throw found.isEmpty()

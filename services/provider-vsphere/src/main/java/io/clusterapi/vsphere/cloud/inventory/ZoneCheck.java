@@ -65,7 +65,7 @@ final class ZoneCheck {
                 zone.folder(),
                 constraint("folder"),
                 "FolderNotFound",
-                found -> {}));
+                _ -> {}));
     steps.add(
         () ->
             exists(
@@ -85,7 +85,7 @@ final class ZoneCheck {
                 zone.datastore(),
                 domain("topology.datastore"),
                 "DatastoreNotFound",
-                found -> {}));
+                _ -> {}));
     for (Params.Network network : zone.networks()) {
       steps.add(
           () ->
@@ -94,7 +94,7 @@ final class ZoneCheck {
                   network.name(),
                   domain("topology.networks"),
                   "NetworkNotFound",
-                  found -> {}));
+                  _ -> {}));
     }
     Uni<Optional<Problem>> all = good();
     for (Supplier<Uni<Optional<Problem>>> step : steps) {
@@ -153,7 +153,7 @@ final class ZoneCheck {
         .map(
             found -> {
               if (found.size() == 1) {
-                consumer.accept(found.get(0));
+                consumer.accept(found.getFirst());
                 return Optional.empty();
               }
               return problem(
@@ -196,7 +196,7 @@ final class ZoneCheck {
     }
     return calls
         .properties(account, List.of(cluster), List.of(ClusterRules.PATH))
-        .map(found -> new ClusterRules(found.get(0)))
+        .map(found -> new ClusterRules(found.getFirst()))
         .map(
             rules -> {
               hosts = rules.hosts(zone.hosts().hostGroup());

@@ -154,7 +154,7 @@ public final class CloneSpec {
 
   /** Adds the data disks at the free units of the first disk's controller. */
   private static void added(Xml xml, List<Params.Disk> added, Placement placement) {
-    String controller = placement.disks().get(0).at("controllerKey");
+    String controller = placement.disks().getFirst().at("controllerKey");
     List<String> taken =
         placement.devices().stream()
             .filter(device -> device.at("controllerKey").equals(controller))

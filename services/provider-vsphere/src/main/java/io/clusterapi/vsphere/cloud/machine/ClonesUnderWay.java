@@ -48,7 +48,7 @@ final class ClonesUnderWay {
   }
 
   private synchronized int left(String instanceUuid, Set<ManagedObject> now) {
-    Set<ManagedObject> left = waitedFor.computeIfAbsent(instanceUuid, key -> new HashSet<>(now));
+    Set<ManagedObject> left = waitedFor.computeIfAbsent(instanceUuid, _ -> new HashSet<>(now));
     left.retainAll(now);
     return left.size();
   }
@@ -77,7 +77,7 @@ final class ClonesUnderWay {
         .properties(account, tasks, PATHS)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(
-            failure ->
+            _ ->
                 VSphereFailures.exception(
                     Category.NOT_YET,
                     "vCenter's list of tasks changed while the provider was reading it, so the provider"

@@ -95,8 +95,8 @@ public final class MachineDriver implements PartDriver {
                       if (found.isEmpty() && left > 0) {
                         throw mayTurnUp(uuid, left);
                       }
-                      found.ifPresent(machine -> underWay.forget(uuid));
-                      return found.map(machine -> uuid);
+                      found.ifPresent(_ -> underWay.forget(uuid));
+                      return found.map(_ -> uuid);
                     }));
   }
 
@@ -142,10 +142,10 @@ public final class MachineDriver implements PartDriver {
       PartTry attempt, Params.Machine machine, ManagedObject template, Xml spec) {
     return calls
         .task(attempt.account(), VSphereCalls.CLONE, "CloneVM_Task", template, spec, machine.name())
-        .map(cloned -> machine.instanceUuid())
+        .map(_ -> machine.instanceUuid())
         .onFailure(failure -> CloudException.is(failure, Category.ALREADY_EXISTS))
         .transform(
-            failure ->
+            _ ->
                 VSphereFailures.exception(
                     Category.ALREADY_EXISTS,
                     ("A virtual machine named %s already exists in the folder %s."
@@ -203,38 +203,38 @@ public final class MachineDriver implements PartDriver {
     String version = wanted.hardware().version();
     if (version != null && number(found.hardwareVersion()) < number(version)) {
       Xml upgrade = new Xml().text("version", version);
-      steps = steps.chain(done -> write(account, "UpgradeVM_Task", found, upgrade));
+      steps = steps.chain(_ -> write(account, "UpgradeVM_Task", found, upgrade));
     }
     // Not in the clone: a device may need the newer virtual hardware.
     Optional<Xml> devices =
         PciDevices.addMissing(wanted.hardware().pciDevices(), found.pciDevices());
     if (devices.isPresent()) {
-      steps = steps.chain(done -> write(account, "ReconfigVM_Task", found, devices.get()));
+      steps = steps.chain(_ -> write(account, "ReconfigVM_Task", found, devices.get()));
     }
     String metadata = GuestMetadata.of(wanted, found.biosUuid(), found.macs());
     if (!found.option(METADATA).equals(metadata)) {
       Xml spec = new Xml().open("spec");
       CloneSpec.option(spec, Map.of(METADATA, metadata, METADATA + ".encoding", "base64"));
-      steps = steps.chain(done -> write(account, "ReconfigVM_Task", found, spec.close("spec")));
+      steps = steps.chain(_ -> write(account, "ReconfigVM_Task", found, spec.close("spec")));
     }
     for (String tag : wanted.tags()) {
-      steps = steps.chain(done -> calls.attachTag(account, tag, found.object()));
+      steps = steps.chain(_ -> calls.attachTag(account, tag, found.object()));
     }
     if (wanted.placement().storagePolicy() != null) {
       steps =
-          steps.chain(done -> policies.apply(account, found, wanted.placement().storagePolicy()));
+          steps.chain(_ -> policies.apply(account, found, wanted.placement().storagePolicy()));
     }
     if (wanted.placement().vmGroup() != null) {
       steps =
           steps
-              .chain(done -> inventory.computeCluster(account, wanted.placement()))
+              .chain(_ -> inventory.computeCluster(account, wanted.placement()))
               .chain(
                   cluster ->
                       groups.join(account, cluster, wanted.placement().vmGroup(), found.object()));
     }
     return steps
-        .chain(done -> write(account, "PowerOnVM_Task", found, new Xml()))
-        .chain(done -> required(account, wanted.instanceUuid()))
+        .chain(_ -> write(account, "PowerOnVM_Task", found, new Xml()))
+        .chain(_ -> required(account, wanted.instanceUuid()))
         .map(now -> outcome(now, wanted));
   }
 
@@ -269,8 +269,8 @@ public final class MachineDriver implements PartDriver {
                     : powerOff
                         .off(attempt.account(), present(found.get()), mode)
                         .chain(
-                            off -> write(attempt.account(), "Destroy_Task", found.get(), new Xml()))
-                        .map(gone -> PartOutcome.gone()));
+                            _ -> write(attempt.account(), "Destroy_Task", found.get(), new Xml()))
+                        .map(_ -> PartOutcome.gone()));
   }
 
   private VirtualMachine present(VirtualMachine found) {

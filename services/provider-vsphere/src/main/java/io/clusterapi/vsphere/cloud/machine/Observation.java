@@ -79,7 +79,7 @@ final class Observation {
             })
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .recoverWithUni(
-            failure -> {
+            _ -> {
               if (objects.size() == 1) {
                 return Uni.createFrom().item(new HashMap<>());
               }
@@ -161,7 +161,7 @@ final class Observation {
       return Optional.ofNullable(
               Mapper.json().readValue(part.parameters(), Params.Machine.class).devices())
           .orElse(List.of());
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       // After an interrupted change the applied parameters are unknown, so the machine is described
       // but not compared.
       return List.of();

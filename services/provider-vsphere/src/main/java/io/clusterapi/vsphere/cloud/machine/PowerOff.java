@@ -89,7 +89,7 @@ final class PowerOff {
             machine.object().id())
         .replaceWithVoid()
         .chain(
-            asked ->
+            _ ->
                 calls.task(
                     account,
                     VSphereCalls.WRITE,
@@ -97,10 +97,10 @@ final class PowerOff {
                     machine.object(),
                     mark.close("spec"),
                     machine.object().id()))
-        .<Void>chain(marked -> Uni.createFrom().failure(waiting(wanted, Duration.ZERO)))
+        .<Void>chain(_ -> Uni.createFrom().failure(waiting(wanted, Duration.ZERO)))
         .onFailure(PowerOff::withoutTools)
         .recoverWithUni(
-            failure ->
+            _ ->
                 wanted.mode().equals("trySoft")
                     ? hard(account, machine)
                     : Uni.createFrom()

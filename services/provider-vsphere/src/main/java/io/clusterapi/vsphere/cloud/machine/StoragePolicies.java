@@ -118,7 +118,7 @@ public final class StoragePolicies {
             .flatMap(
                 owner ->
                     calls.properties(account, List.of(owner.orElseThrow()), List.of("datastore")))
-            .map(found -> found.get(0).list("datastore").stream().map(XmlNode::reference).toList())
+            .map(found -> found.getFirst().list("datastore").stream().map(XmlNode::reference).toList())
             .flatMap(all -> calls.properties(account, all, List.of(MAINTENANCE)))
             .map(
                 all ->

@@ -36,7 +36,7 @@ final class VmGroups {
         () ->
             calls
                 .properties(account, List.of(cluster), List.of(ClusterRules.PATH))
-                .map(found -> members(new ClusterRules(found.get(0)), group))
+                .map(found -> members(new ClusterRules(found.getFirst()), group))
                 .flatMap(
                     members ->
                         members.contains(machine)

@@ -134,7 +134,7 @@ public final class ClaimController implements Controller<IPAddressClaim> {
           "AllocationFailed",
           ("The virtual machine that this claim is for already uses the address %s, but another"
                   + " IPAddress has reserved that address: wait until that IPAddress is deleted, or replace the Machine")
-              .formatted(own.get(0)),
+              .formatted(own.getFirst()),
           snapshot);
       return;
     }

@@ -50,7 +50,7 @@ class CredentialsTest {
     secrets.put("team", "mine", Map.of("username", "me", "password", "mine"));
     return Credentials.from(
         SecretValues.credentials(secrets),
-        name -> Uni.createFrom().item(Optional.of("keys")),
+        _ -> Uni.createFrom().item(Optional.of("keys")),
         SETTINGS);
   }
 

@@ -65,7 +65,7 @@ class TaskWatchTest {
             HttpClients.DIRECT,
             new VCenterAccount("vcenter", "", "", ""),
             settings,
-            account ->
+            _ ->
                 Uni.createFrom()
                     .item(
                         new Credentials.Login("user", "password", Origin.secret("team", "login"))),
@@ -115,9 +115,9 @@ class TaskWatchTest {
   private Uni<String> ended(String task) {
     return watch
         .ended(new ManagedObject("Task", task))
-        .map(done -> "done")
+        .map(_ -> "done")
         .onFailure()
-        .recoverWithItem(failure -> "lost");
+        .recoverWithItem(_ -> "lost");
   }
 
   @Test

@@ -44,7 +44,7 @@ class VCentersTest {
                     "*",
                     true,
                     Duration.ofSeconds(1)),
-                asked ->
+                _ ->
                     Uni.createFrom().failure(new IllegalStateException("nobody may log in here")),
                 new PretendCredentials().kept());
           },
@@ -84,7 +84,7 @@ class VCentersTest {
         .tasks(ONE)
         .ended(new ManagedObject("Task", "task-1"))
         .subscribe()
-        .with(done -> {}, failure -> {});
+        .with(_ -> {}, _ -> {});
     pass(VCenters.IDLE.plusSeconds(1));
     vcenters.of(OTHER);
     vcenters.of(ONE);

@@ -33,7 +33,7 @@ public record Cidr(int address, int prefix) {
         throw new NumberFormatException();
       }
       return new Cidr(address & mask(prefix), prefix);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw new IllegalArgumentException("expected an IPv4 range like 10.0.0.0/16, found " + text);
     }
   }
@@ -72,7 +72,7 @@ public record Cidr(int address, int prefix) {
     try {
       return Optional.of(parse(text))
           .filter(range -> range.prefix >= LARGEST && range.prefix <= SMALLEST);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

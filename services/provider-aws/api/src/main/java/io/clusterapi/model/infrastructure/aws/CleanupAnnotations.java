@@ -52,18 +52,18 @@ public final class CleanupAnnotations {
           Optional.of(
                   "is neither true nor false, so deleting the cluster keeps the cloud resources of its"
                       + " Services: correct the value")
-              .filter(problem -> !TRUE.contains(value) && !FALSE.contains(value));
+              .filter(_ -> !TRUE.contains(value) && !FALSE.contains(value));
       case TASKS ->
           Optional.of(
                   "lists an unknown cleanup task, which will be skipped when the cluster is deleted: the"
                       + " valid tasks are "
                       + String.join(",", ALL_TASKS))
-              .filter(problem -> !ALL_TASKS.containsAll(List.of(value.split(",", -1))));
+              .filter(_ -> !ALL_TASKS.containsAll(List.of(value.split(",", -1))));
       default ->
           Optional.of(
                   "is not a known annotation, so it does not keep any cloud resource from being deleted: use %s or %s"
                       .formatted(ENABLED, TASKS))
-              .filter(problem -> key.startsWith("aws.cluster.x-k8s.io/external-resource"));
+              .filter(_ -> key.startsWith("aws.cluster.x-k8s.io/external-resource"));
     };
   }
 }

@@ -30,7 +30,7 @@ final class AWSClusterControllerIdentityRules implements Rules {
           ChangedPaths.between(existing.get().path("spec"), object.path("spec"), "spec");
       // An empty allowedNamespaces allows all, an absent one none.
       problems.forbidden(
-          changed.isEmpty() ? "spec.allowedNamespaces" : changed.get(0),
+          changed.isEmpty() ? "spec.allowedNamespaces" : changed.getFirst(),
           "field is immutable; delete the identity and create it again");
     }
   }

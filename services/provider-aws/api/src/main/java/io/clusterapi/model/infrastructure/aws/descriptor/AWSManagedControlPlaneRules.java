@@ -176,7 +176,7 @@ final class AWSManagedControlPlaneRules implements Rules {
   }
 
   private static int modeRank(ObjectNode object) {
-    return MODES.indexOf(Trees.at(object, MODE).asText(MODES.get(0)));
+    return MODES.indexOf(Trees.at(object, MODE).asText(MODES.getFirst()));
   }
 
   private static void keepOnceSet(

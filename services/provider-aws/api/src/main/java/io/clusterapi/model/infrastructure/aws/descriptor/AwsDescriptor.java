@@ -176,12 +176,12 @@ public final class AwsDescriptor
 
   @Override
   public Optional<ProviderPolicy> addonPolicy() {
-    return Optional.of(ProviderPolicy.ofAddons(this, (rights, objects) -> IamPolicy.write(rights)));
+    return Optional.of(ProviderPolicy.ofAddons(this, (rights, _) -> IamPolicy.write(rights)));
   }
 
   @Override
   public Optional<ProviderPolicy> policy() {
-    return Optional.of(ProviderPolicy.of(this, (rights, objects) -> IamPolicy.write(rights)));
+    return Optional.of(ProviderPolicy.of(this, (rights, _) -> IamPolicy.write(rights)));
   }
 
   @Override
@@ -204,7 +204,7 @@ public final class AwsDescriptor
   public Map<String, UsedObject.Reader> usedSecrets() {
     return Map.of(
         "AWSClusterStaticIdentity",
-        (spec, namespace, identities) ->
+        (spec, _, identities) ->
             List.of(UsedObject.secret(identities, spec.path("secretRef"))),
         "NodeadmConfig",
         AwsDescriptor::findSecretsOfNode,
@@ -237,7 +237,7 @@ public final class AwsDescriptor
   }
 
   private static UsedObject.Reader identityIn(String field) {
-    return (spec, namespace, identities) -> {
+    return (spec, _, _) -> {
       JsonNode reference = spec.path(field);
       return List.of(
           reference.has("name")

@@ -35,13 +35,13 @@ public final class AsoReferences {
   private static Map<String, UsedObject.Reader> readers(
       String usedKind, Function<JsonNode, Stream<String>> names, Stream<String> kinds) {
     UsedObject.Reader reader =
-        (spec, namespace, identities) ->
+        (spec, namespace, _) ->
             spec.path("resources")
                 .valueStream()
                 .flatMap(names)
                 .distinct()
                 .map(name -> new UsedObject(usedKind, namespace, name))
                 .toList();
-    return kinds.collect(Collectors.toMap(kind -> kind, kind -> reader));
+    return kinds.collect(Collectors.toMap(kind -> kind, _ -> reader));
   }
 }

@@ -92,12 +92,12 @@ public final class AsoRules implements Rules {
               }
             });
     if (!earlier.isEmpty()
-        && !earlier.get(0).credentialSecret().equals(resource.credentialSecret())) {
+        && !earlier.getFirst().credentialSecret().equals(resource.credentialSecret())) {
       problems.invalid(
           EntryRules.annotationField(resource, EmbeddedResource.CREDENTIAL_FROM),
           resource.credentialSecret(),
           "all entries must use the same credential Secret: specify the same Secret as "
-              + earlier.get(0).field());
+              + earlier.getFirst().field());
     }
   }
 

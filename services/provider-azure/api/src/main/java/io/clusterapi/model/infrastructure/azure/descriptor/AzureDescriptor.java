@@ -190,7 +190,7 @@ public final class AzureDescriptor
     Map<String, UsedObject.Reader> readers = new HashMap<>(AsoReferences.secrets());
     readers.put(
         "AzureClusterIdentity",
-        (spec, namespace, identities) -> {
+        (spec, namespace, _) -> {
           String other = spec.at("/clientSecret/namespace").asText();
           return List.of(
               UsedObject.secret(
@@ -248,7 +248,7 @@ public final class AzureDescriptor
   @Override
   public Map<String, UsedObject.Reader> usedObjects() {
     UsedObject.Reader identity =
-        (spec, namespace, identities) -> {
+        (spec, namespace, _) -> {
           String other = spec.at("/identityRef/namespace").asText();
           return List.of(
               new UsedObject(

@@ -67,7 +67,7 @@ final class AzureIgnoredSettings {
       Map<String, JsonNode> firsts = new HashMap<>();
       for (JsonNode subnet : Trees.at(object, SUBNETS)) {
         String name = Trees.text(subnet, field.substring(0, field.indexOf('.')) + ".name");
-        JsonNode first = firsts.computeIfAbsent(name, any -> subnet);
+        JsonNode first = firsts.computeIfAbsent(name, _ -> subnet);
         if (!name.isEmpty() && !Trees.at(subnet, field).equals(Trees.at(first, field))) {
           addIfSet(
               subnet,

@@ -170,7 +170,7 @@ final class AzureMachineSpecRules {
       if (decoded.startsWith("ssh-") || decoded.startsWith("ecdsa-")) {
         return;
       }
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // checked below
     }
     problems.invalid(path, key, "must be an SSH public key (ssh-rsa ...) in base64");

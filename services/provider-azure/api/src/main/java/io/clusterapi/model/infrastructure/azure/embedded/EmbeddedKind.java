@@ -57,7 +57,7 @@ public enum EmbeddedKind {
 
   /** The operator's version whose fields the table has. */
   public String apiVersion() {
-    return apiVersions().get(0);
+    return apiVersions().getFirst();
   }
 
   /** The operator's stable versions. A manifest may name any, with the fields of the first. */

@@ -24,7 +24,7 @@ public final class EmbeddedSchema {
   public static ObjectSchema of(EmbeddedKind kind) {
     return SCHEMAS.computeIfAbsent(
         kind,
-        any ->
+        _ ->
             ObjectSchema.of(
                 describe(FieldTable.entry(kind)),
                 schema -> TextForm.named(schema.path(FORM).asText("text"))));

@@ -23,7 +23,7 @@ final class TextForm {
 
   private static final Map<String, TextRule> FORMS =
       Map.ofEntries(
-          Map.entry("text", text -> Optional.empty()),
+          Map.entry("text", _ -> Optional.empty()),
           Map.entry("object-name", Names::dnsSubdomain),
           form(
               "arm-id",
@@ -117,7 +117,7 @@ final class TextForm {
     return text -> {
       try {
         return parser.apply(text) != null;
-      } catch (DateTimeParseException e) {
+      } catch (DateTimeParseException _) {
         return false;
       }
     };

@@ -75,7 +75,7 @@ public final class ControlPlaneMapping {
     pool.convert(
         "subnetName",
         "vnetSubnetReference",
-        name -> MappedEntry.object().put("armId", EmbeddedKind.SUBNET.id(network, subnet)));
+        _ -> MappedEntry.object().put("armId", EmbeddedKind.SUBNET.id(network, subnet)));
   }
 
   private MappedEntry cluster(String clusterName) {
@@ -142,7 +142,7 @@ public final class ControlPlaneMapping {
         .convert(
             "aadProfile",
             "operatorSpec.secrets.userCredentials",
-            profile ->
+            _ ->
                 MappedEntry.object()
                     .put("name", clusterName + "-kubeconfig-user")
                     .put("key", "value"));
@@ -211,7 +211,7 @@ public final class ControlPlaneMapping {
               Base64.getDecoder().decode(key.asText().replaceAll("[\r\n]", "")),
               StandardCharsets.UTF_8)
           .strip();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return "";
     }
   }

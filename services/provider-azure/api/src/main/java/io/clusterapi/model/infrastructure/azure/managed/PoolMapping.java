@@ -33,7 +33,7 @@ public final class PoolMapping {
         .copy("sku", "vmSize")
         .copy("additionalTags", "tags")
         .put("enableAutoScaling", false)
-        .convert("scaling", "enableAutoScaling", limits -> BooleanNode.TRUE)
+        .convert("scaling", "enableAutoScaling", _ -> BooleanNode.TRUE)
         .copy("scaling.minSize", "minCount")
         .copy("scaling.maxSize", "maxCount")
         .convert("taints", "nodeTaints", MappedEntry.each(PoolMapping::taint))
@@ -55,7 +55,7 @@ public final class PoolMapping {
       return GoType.QUANTITY.problem(price).isPresent()
           ? 0
           : new Quantity(price.asText()).getNumericalAmount().doubleValue();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return 0;
     }
   }

@@ -30,7 +30,7 @@ public record AddonAccount(FieldRef field, String user) {
             .at("/spec/valuesFrom")
             .valueStream()
             .flatMap(source -> readUsers(source, objects))
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .ifPresent(
                 user ->
                     accounts.add(new AddonAccount(FieldRef.of(chart, "spec.valuesFrom"), user)));
@@ -67,7 +67,7 @@ public record AddonAccount(FieldRef field, String user) {
     try {
       return Manifests.value(values, Limits.DEFAULT).findValuesAsText("user").stream()
           .filter(user -> !user.isEmpty());
-    } catch (ManifestInvalid e) {
+    } catch (ManifestInvalid _) {
       // The release reports malformed values.
       return Stream.empty();
     }
@@ -81,7 +81,7 @@ public record AddonAccount(FieldRef field, String user) {
     try {
       byte[] data = Base64.getMimeDecoder().decode(secret.path("data").path(key).asText());
       return secret.path("stringData").path(key).asText(new String(data, StandardCharsets.UTF_8));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // The API rejects such a Secret.
       return "";
     }

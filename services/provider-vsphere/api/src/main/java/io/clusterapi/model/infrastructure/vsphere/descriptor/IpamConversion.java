@@ -33,7 +33,7 @@ final class IpamConversion {
           onlyInStorage(
               "excludedAddresses", "allocateReservedIPAddresses", "addressReuseGracePeriodSeconds"),
           dropIfUnset("subnet", "start", "end"),
-          special(IpamConversion::addRange, scope -> {}));
+          special(IpamConversion::addRange, _ -> {}));
 
   static final List<VersionPair> PAIRS =
       List.of(

@@ -50,13 +50,13 @@ final class VSphereConversion {
           VersionPair.of(
               GROUP,
               "VSphereVM",
-              within("spec", virtualMachine(), special(VSphereConversion::nameOnly, scope -> {})),
+              within("spec", virtualMachine(), special(VSphereConversion::nameOnly, _ -> {})),
               within(
                   "status", conditions(List.of("conditions", "failureReason", "failureMessage")))),
           VersionPair.of(
               GROUP,
               "VSphereFailureDomain",
-              within("spec", special(VSphereConversion::tagsAreThere, scope -> {}))),
+              within("spec", special(VSphereConversion::tagsAreThere, _ -> {}))),
           VersionPair.of(
               GROUP,
               "VSphereDeploymentZone",

@@ -113,14 +113,14 @@ public final class VSphereDescriptor
   public Optional<ProviderPolicy> addonPolicy() {
     return Optional.of(
         ProviderPolicy.ofAddons(
-            this, (rights, objects) -> String.join("\n", ProviderPolicy.actions(rights))));
+            this, (rights, _) -> String.join("\n", ProviderPolicy.actions(rights))));
   }
 
   @Override
   public Optional<ProviderPolicy> policy() {
     return Optional.of(
         ProviderPolicy.of(
-            this, (rights, objects) -> String.join("\n", ProviderPolicy.actions(rights))));
+            this, (rights, _) -> String.join("\n", ProviderPolicy.actions(rights))));
   }
 
   @Override
@@ -138,12 +138,12 @@ public final class VSphereDescriptor
   public Map<String, UsedObject.Reader> usedSecrets() {
     return Map.of(
         "VSphereCluster",
-        (spec, namespace, identities) ->
+        (spec, namespace, _) ->
             spec.at("/identityRef/kind").asText().equals("Secret")
                 ? List.of(UsedObject.secret(namespace, spec.at("/identityRef/name")))
                 : List.of(),
         "VSphereClusterIdentity",
-        (spec, namespace, identities) ->
+        (spec, _, identities) ->
             List.of(UsedObject.secret(identities, spec.path("secretName"))));
   }
 
@@ -151,15 +151,15 @@ public final class VSphereDescriptor
   public Map<String, UsedObject.Reader> usedObjects() {
     // A cluster chooses its zones by labels, and may choose others later.
     UsedObject.Reader ofCluster =
-        (spec, namespace, identities) ->
+        (spec, _, _) ->
             List.of(
                 UsedObject.every("VSphereDeploymentZone"),
                 UsedObject.clusterScoped(
                     spec.at("/identityRef/kind").asText(), spec.at("/identityRef/name")));
     UsedObject.Reader ofZone =
-        (spec, namespace, identities) ->
+        (spec, _, _) ->
             List.of(UsedObject.clusterScoped("VSphereFailureDomain", spec.path("failureDomain")));
-    UsedObject.Reader ofPoolUser = (spec, namespace, identities) -> IpamKinds.globalPools(spec);
+    UsedObject.Reader ofPoolUser = (spec, _, _) -> IpamKinds.globalPools(spec);
     return Map.of(
         "VSphereMachineTemplate",
         ofPoolUser,
@@ -182,7 +182,7 @@ public final class VSphereDescriptor
 
   @Override
   public Optional<ProviderSimulation> simulation() {
-    return Optional.of((simulator, tokenFile) -> Map.of("capi.vsphere.endpoint", simulator));
+    return Optional.of((simulator, _) -> Map.of("capi.vsphere.endpoint", simulator));
   }
 
   @Override
