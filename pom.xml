@@ -155,8 +155,7 @@
     <exec-plugin.version>3.8.1</exec-plugin.version>
     <jandex-plugin.version>3.6.0</jandex-plugin.version>
     <spotless-plugin.version>3.12.0</spotless-plugin.version>
-    <!-- Version 2 has another style, and would rewrite most files. Spotless cannot run 1.37. -->
-    <google-java-format.version>1.36.1</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- The linter. Its errors and these of its warnings fail the build. One line: javac takes it as one argument. -->
     <error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* -XepDisableAllWarnings -Xep:ArgumentSelectionDefectChecker:ERROR -Xep:AssertionFailureIgnored:ERROR -Xep:BigDecimalEquals:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:DefaultCharset:ERROR -Xep:DoubleCheckedLocking:ERROR -Xep:DuplicateBranches:ERROR -Xep:EmptyCatch:ERROR -Xep:EqualsGetClass:ERROR -Xep:FallThrough:ERROR -Xep:Finally:ERROR -Xep:HidingField:ERROR -Xep:IntLongMath:ERROR -Xep:InvalidLink:ERROR -Xep:JavaDurationGetSecondsToToSeconds:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:LockNotBeforeTry:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:MissingOverride:ERROR -Xep:MixedMutabilityReturnType:ERROR -Xep:ModifyCollectionInEnhancedForLoop:ERROR -Xep:NarrowingCompoundAssignment:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:NullOptional:ERROR -Xep:OptionalMapToOptional:ERROR -Xep:RedundantControlFlow:ERROR -Xep:ReturnAtTheEndOfVoidFunction:ERROR -Xep:StaticAssignmentOfThrowable:ERROR -Xep:StaticGuardedByInstance:ERROR -Xep:StreamResourceLeak:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:StringCharset:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ThreadLocalUsage:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:UndefinedEquals:ERROR -Xep:UnnecessaryParentheses:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedNestedClass:ERROR -Xep:UnusedTypeParameter:ERROR -Xep:UnusedVariable:ERROR -Xep:WaitNotInLoop:ERROR</error-prone>

@@ -77,8 +77,7 @@ final class AksBenchmark extends Benchmark {
       phases.put("scaling", () -> applyAndWait(api, OLD_VERSION, 3));
       phases.put("upgrade", () -> applyAndWait(api, Recipe.KUBERNETES, 3));
       phases.put("rest", () -> TimeUnit.SECONDS.sleep(rest));
-      phases.put(
-          "deletion", () -> manifests(Recipe.KUBERNETES, 3).delete(api, PATIENCE, _ -> {}));
+      phases.put("deletion", () -> manifests(Recipe.KUBERNETES, 3).delete(api, PATIENCE, _ -> {}));
       Reading before = probe.read();
       for (var phase : phases.entrySet()) {
         bench.say("  " + phase.getKey());
@@ -137,9 +136,8 @@ final class AksBenchmark extends Benchmark {
   private static boolean areReady(List<ObjectNode> machines, int wanted, String version) {
     return machines.size() == wanted
         && machines.stream()
-            .allMatch(
-                machine ->
-                    StatusConditions.isTrue(machine, "Ready")
-                        && machine.at("/status/nodeInfo/kubeletVersion").asText().equals(version));
+            .allMatch(machine ->
+                StatusConditions.isTrue(machine, "Ready")
+                    && machine.at("/status/nodeInfo/kubeletVersion").asText().equals(version));
   }
 }

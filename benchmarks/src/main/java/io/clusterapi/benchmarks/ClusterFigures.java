@@ -50,9 +50,8 @@ record ClusterFigures(Samples figures, int count) {
     figures.add("CPU of a cluster", "CPU-s", made.stackCpu() / count);
     figures.add("CPU of a cluster, idle taken off", "CPU-s", cpuOfClusters / count);
     made.cpu()
-        .forEach(
-            (component, cpu) ->
-                figures.add("CPU of a cluster in " + component, "CPU-s", cpu / count));
+        .forEach((component, cpu) ->
+            figures.add("CPU of a cluster in " + component, "CPU-s", cpu / count));
     figures.add("journal rows of a cluster", "rows", made.journalRows() / count);
     figures.add("Kafka records of a cluster", "records", made.allRecords() / count);
     figures.add("WAL of a cluster", "kB", made.walBytes() / 1024 / count);
@@ -92,9 +91,8 @@ record ClusterFigures(Samples figures, int count) {
     Map<String, Double> live = new TreeMap<>();
     Map<String, Double> before = empty.live();
     full.live()
-        .forEach(
-            (component, bytes) ->
-                live.put(component, (bytes - before.getOrDefault(component, 0.0)) / 1024 / count));
+        .forEach((component, bytes) ->
+            live.put(component, (bytes - before.getOrDefault(component, 0.0)) / 1024 / count));
     figures.add(
         "live objects of a cluster in all services",
         "kB",
@@ -102,9 +100,8 @@ record ClusterFigures(Samples figures, int count) {
             .filter(each -> SERVICES.contains(each.getKey()))
             .mapToDouble(Map.Entry::getValue)
             .sum());
-    live.forEach(
-        (component, kilobytes) ->
-            figures.add("live objects of a cluster in " + component, "kB", kilobytes));
+    live.forEach((component, kilobytes) ->
+        figures.add("live objects of a cluster in " + component, "kB", kilobytes));
   }
 
   /** Records the time and the cost of the deletion. */
@@ -129,12 +126,11 @@ record ClusterFigures(Samples figures, int count) {
   List<Plot> classes(Memory empty, Memory full) {
     return SERVICES.stream()
         .filter(full.classes()::containsKey)
-        .map(
-            service ->
-                Plots.bars(
-                    "live objects of a cluster in " + service,
-                    "kB",
-                    Plots.each(full.grownSince(empty, service), 1024.0 * count)))
+        .map(service ->
+            Plots.bars(
+                "live objects of a cluster in " + service,
+                "kB",
+                Plots.each(full.grownSince(empty, service), 1024.0 * count)))
         .toList();
   }
 

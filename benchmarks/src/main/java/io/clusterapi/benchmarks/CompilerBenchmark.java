@@ -131,10 +131,7 @@ final class CompilerBenchmark extends Benchmark {
       Thread.sleep(rest * 1000L);
       Map<String, Double> memory = Plots.each(probe.usedMemory(), MEGABYTE);
       plots.add(
-          Plots.bars(
-              "CPU per cluster in the last batch, " + tier,
-              "CPU-s",
-              batches.getLast()));
+          Plots.bars("CPU per cluster in the last batch, " + tier, "CPU-s", batches.getLast()));
       plots.add(Plots.bars("idle memory, " + tier, "MB", memory));
       return new Usage(batches, memory);
     }

@@ -143,9 +143,8 @@ final class FleetBenchmark extends Benchmark {
     }
     // A row also counts the control plane's Machine.
     return sent.stream()
-        .map(
-            change ->
-                (double) (view.awaitShown(change.cluster(), change.workers() + 1) - change.at()))
+        .map(change ->
+            (double) (view.awaitShown(change.cluster(), change.workers() + 1) - change.at()))
         .toList();
   }
 }

@@ -60,9 +60,8 @@ final class HeapBenchmark extends Benchmark {
           "live objects of a further cluster in all services",
           "kB",
           large.values().stream().mapToDouble(Double::doubleValue).sum());
-      large.forEach(
-          (service, kilobytes) ->
-              figures.add("live objects of a further cluster in " + service, "kB", kilobytes));
+      large.forEach((service, kilobytes) ->
+          figures.add("live objects of a further cluster in " + service, "kB", kilobytes));
     }
     return List.of(
         new Result(

@@ -147,9 +147,8 @@ final class LargeClusterBenchmark extends Benchmark {
         probe
             .memory()
             .live()
-            .forEach(
-                (process, bytes) ->
-                    figures.add("large: live objects of " + process, "MB", bytes / (1 << 20)));
+            .forEach((process, bytes) ->
+                figures.add("large: live objects of " + process, "MB", bytes / (1 << 20)));
         return new Costs(made, replaced, oneMore, delete(name, cluster, workers + SINGLE_WORKERS));
       }
     }

@@ -97,7 +97,15 @@ final class MachinesBenchmark extends Benchmark {
     String prefix = "watched-" + infrastructure;
     Shape shape =
         new Shape(
-            infrastructure, NAMESPACE, prefix, 1, 1, counts.getFirst() - 1, Optional.empty(), 1, false);
+            infrastructure,
+            NAMESPACE,
+            prefix,
+            1,
+            1,
+            counts.getFirst() - 1,
+            Optional.empty(),
+            1,
+            false);
     try (ClusterBatch batch = new ClusterBatch(stack.api(), shape)) {
       batch.create(PATIENCE);
       double first = 0;
@@ -135,7 +143,9 @@ final class MachinesBenchmark extends Benchmark {
           first = calls;
         } else if (first > 0) {
           figures.add(
-              "calls, %d against %d machines".formatted(count, counts.getFirst()), "", calls / first);
+              "calls, %d against %d machines".formatted(count, counts.getFirst()),
+              "",
+              calls / first);
         }
       }
       batch.delete(PATIENCE);

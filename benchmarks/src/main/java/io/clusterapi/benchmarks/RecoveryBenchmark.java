@@ -94,13 +94,12 @@ final class RecoveryBenchmark extends Benchmark {
       }
     }
     int last = sizes.size() - 1;
-    costs.forEach(
-        (cost, values) ->
-            figures.add(
-                cost + ": last fleet against first",
-                "",
-                values.get(last) / values.getFirst(),
-                WANTED_GROWTH * sizes.get(last) / sizes.getFirst()));
+    costs.forEach((cost, values) ->
+        figures.add(
+            cost + ": last fleet against first",
+            "",
+            values.get(last) / values.getFirst(),
+            WANTED_GROWTH * sizes.get(last) / sizes.getFirst()));
     return List.of(
         new Result(
             name(),
@@ -231,7 +230,8 @@ final class RecoveryBenchmark extends Benchmark {
     CommandUse use = CommandUse.run(command, stack.state().root().resolve("clusterctl.log"));
     if (use.exitCode() != exitCode) {
       throw new Failure(
-          "clusterctl %s ended with %d:".formatted(arguments.getFirst(), use.exitCode()), use.output());
+          "clusterctl %s ended with %d:".formatted(arguments.getFirst(), use.exitCode()),
+          use.output());
     }
     return use;
   }

@@ -118,12 +118,11 @@ final class ReplicasBenchmark extends Benchmark {
         seconds = batch.create(PATIENCE).seconds();
       }
       figures.add(label + "clusters a minute", "clusters", count * 60 / seconds);
-      processes.forEach(
-          (replica, process) ->
-              figures.add(
-                  label + "CPU of " + replica.id(),
-                  "cores",
-                  (CpuLimit.cpuNanos(process) - before.get(replica)) / 1e9 / seconds));
+      processes.forEach((replica, process) ->
+          figures.add(
+              label + "CPU of " + replica.id(),
+              "cores",
+              (CpuLimit.cpuNanos(process) - before.get(replica)) / 1e9 / seconds));
       return count * 60 / seconds;
     }
   }

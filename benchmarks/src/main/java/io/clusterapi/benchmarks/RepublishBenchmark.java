@@ -96,13 +96,12 @@ final class RepublishBenchmark extends Benchmark {
     int last = sizes.size() - 1;
     times
         .get(last)
-        .forEach(
-            (cause, seconds) ->
-                figures.add(
-                    cause + ": last fleet against first",
-                    "",
-                    seconds / times.getFirst().get(cause),
-                    WANTED_GROWTH * sizes.get(last) / sizes.getFirst()));
+        .forEach((cause, seconds) ->
+            figures.add(
+                cause + ": last fleet against first",
+                "",
+                seconds / times.getFirst().get(cause),
+                WANTED_GROWTH * sizes.get(last) / sizes.getFirst()));
     return List.of(
         new Result(
             name(),

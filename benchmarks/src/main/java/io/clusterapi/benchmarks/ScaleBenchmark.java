@@ -182,11 +182,10 @@ final class ScaleBenchmark extends Benchmark {
         "to the cloud being asked for the machine",
         "ms",
         seen.stream().flatMap(each -> each.toCloud().stream()).toList());
-    seen.forEach(
-        round -> {
-          figures.add("3 to 5, all ready", "s", round.up());
-          figures.add("5 to 3, the others gone", "s", round.down());
-        });
+    seen.forEach(round -> {
+      figures.add("3 to 5, all ready", "s", round.up());
+      figures.add("5 to 3, the others gone", "s", round.down());
+    });
   }
 
   // Ends the background load. Its clusters are deleted only if the stack keeps running, since
@@ -256,9 +255,8 @@ final class ScaleBenchmark extends Benchmark {
   private List<Double> asked(BenchStack stack, long sent) {
     return LedgerReader.read(stack.port(Component.SIMULATOR), true).stream()
         .filter(each -> each.path("type").asText().equals("instance"))
-        .filter(
-            each ->
-                each.path("tags").has("sigs.k8s.io/cluster-api-provider-aws/cluster/" + CLUSTER))
+        .filter(each ->
+            each.path("tags").has("sigs.k8s.io/cluster-api-provider-aws/cluster/" + CLUSTER))
         .map(each -> (double) (Instant.parse(each.path("time").asText()).toEpochMilli() - sent))
         .filter(each -> each >= 0)
         .toList();

@@ -43,9 +43,8 @@ class ReleasePlanTest {
     Bench bench = new Bench(Path.of(""), System.out);
     assertThat(ReleasePlan.STEPS)
         .flatMap(step -> step.listArguments(Path.of("a state")))
-        .allMatch(
-            words ->
-                bench.createCommandLine().parseArgs(words.toArray(String[]::new)).hasSubcommand());
+        .allMatch(words ->
+            bench.createCommandLine().parseArgs(words.toArray(String[]::new)).hasSubcommand());
   }
 
   @Test

@@ -221,13 +221,12 @@ public final class ApiClient {
     }
     ObjectNode before =
         read(target, "apply")
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "could not apply "
-                            + target
-                            + ": the object was deleted while this command was running.",
-                        "Run the command again."));
+            .orElseThrow(() ->
+                new Failure(
+                    "could not apply "
+                        + target
+                        + ": the object was deleted while this command was running.",
+                    "Run the command again."));
     if (before.at("/metadata/annotations").has(UsageMarks.USED_BY)) {
       // This cancels a deletion that still waits for the object's users.
       metadata.withObjectProperty("annotations").putNull(UsageMarks.USED_BY);
@@ -435,18 +434,17 @@ public final class ApiClient {
               + served
               + ", and check its fields, which may differ in that version.");
     }
-    return type.orElseThrow(
-        () ->
-            new Failure(
-                "The management API at "
-                    + server()
-                    + " does not serve the kind "
-                    + kind
-                    + " of "
-                    + apiVersion
-                    + ".",
-                "Check the spelling of apiVersion and kind, and that the provider of the kind"
-                    + " is installed."));
+    return type.orElseThrow(() ->
+        new Failure(
+            "The management API at "
+                + server()
+                + " does not serve the kind "
+                + kind
+                + " of "
+                + apiVersion
+                + ".",
+            "Check the spelling of apiVersion and kind, and that the provider of the kind"
+                + " is installed."));
   }
 
   /**

@@ -87,13 +87,12 @@ final class Discovery {
             version
                 .path("resources")
                 .valueStream()
-                .map(
-                    resource ->
-                        new ResourceType(
-                            apiVersion,
-                            resource.at("/responseKind/kind").asText(),
-                            resource.path("resource").asText(),
-                            resource.path("scope").asText().equals("Namespaced")))
+                .map(resource ->
+                    new ResourceType(
+                        apiVersion,
+                        resource.at("/responseKind/kind").asText(),
+                        resource.path("resource").asText(),
+                        resource.path("scope").asText().equals("Namespaced")))
                 .toList());
       }
       versions.put(name, List.copyOf(served));
@@ -125,13 +124,12 @@ final class Discovery {
     return Stream.ofNullable(list)
         .flatMap(found -> found.getResources().stream())
         .filter(resource -> !resource.getName().contains("/"))
-        .map(
-            resource ->
-                new ResourceType(
-                    apiVersion,
-                    resource.getKind(),
-                    resource.getName(),
-                    Boolean.TRUE.equals(resource.getNamespaced())))
+        .map(resource ->
+            new ResourceType(
+                apiVersion,
+                resource.getKind(),
+                resource.getName(),
+                Boolean.TRUE.equals(resource.getNamespaced())))
         .toList();
   }
 

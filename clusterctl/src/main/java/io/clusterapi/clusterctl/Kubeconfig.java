@@ -136,13 +136,12 @@ public record Kubeconfig(
 
   private static Kubeconfig merge(List<Part> all, Optional<String> context) {
     String wanted =
-        context.orElseGet(
-            () ->
-                all.stream()
-                    .map(part -> part.value().path("current-context").asText(""))
-                    .filter(name -> !name.isEmpty())
-                    .findFirst()
-                    .orElse(""));
+        context.orElseGet(() ->
+            all.stream()
+                .map(part -> part.value().path("current-context").asText(""))
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse(""));
     if (wanted.isEmpty()) {
       throw new Failure(
           "The kubeconfig " + names(all) + " has no current-context.",
@@ -201,26 +200,21 @@ public record Kubeconfig(
     // The message does not quote the address, which may hold a password.
     return Optional.of(
         url(proxy)
-            .filter(
-                url ->
-                    url.getScheme().equals("http")
-                        && url.getPort() > 0
-                        && url.getUserInfo() == null)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "The proxy-url in the kubeconfig %s is not of the form http://HOST:PORT."
-                            .formatted(cluster.file()),
-                        "Set proxy-url to an HTTP proxy that needs no authentication, or connect through a"
-                            + " tunnel instead of a proxy.")));
+            .filter(url ->
+                url.getScheme().equals("http") && url.getPort() > 0 && url.getUserInfo() == null)
+            .orElseThrow(() ->
+                new Failure(
+                    "The proxy-url in the kubeconfig %s is not of the form http://HOST:PORT."
+                        .formatted(cluster.file()),
+                    "Set proxy-url to an HTTP proxy that needs no authentication, or connect through a"
+                        + " tunnel instead of a proxy.")));
   }
 
   private static Optional<URI> url(String text) {
     try {
       return Optional.of(new URI(text.replaceFirst("/$", "")))
-          .filter(
-              url ->
-                  text.matches("https?://.*") && url.getHost() != null && url.getPort() <= 65535);
+          .filter(url ->
+              text.matches("https?://.*") && url.getHost() != null && url.getPort() <= 65535);
     } catch (URISyntaxException _) {
       return Optional.empty();
     }

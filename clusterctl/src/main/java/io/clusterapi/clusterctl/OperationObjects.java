@@ -84,8 +84,7 @@ public final class OperationObjects {
    */
   public static boolean selects(JsonNode object, JsonNode cluster) {
     return object.path("spec").findValues("clusterSelector").stream()
-        .anyMatch(
-            selector ->
-                LabelSelectors.selects(Mapper.value(selector, LabelSelector.class), cluster));
+        .anyMatch(selector ->
+            LabelSelectors.selects(Mapper.value(selector, LabelSelector.class), cluster));
   }
 }

@@ -229,18 +229,16 @@ class ApiClientTest {
           .until(
               () -> server.requests.stream().anyMatch(request -> request.contains("watch=true")));
       await()
-          .until(
-              () -> {
-                server.put(object("Machine", "team", "b", "grüße"));
-                return events.stream().anyMatch(event -> event.endsWith(" b"));
-              });
+          .until(() -> {
+            server.put(object("Machine", "team", "b", "grüße"));
+            return events.stream().anyMatch(event -> event.endsWith(" b"));
+          });
       server.breakWatches();
       await()
-          .until(
-              () -> {
-                server.put(object("Machine", "team", "c", "demo"));
-                return events.stream().anyMatch(event -> event.endsWith(" c"));
-              });
+          .until(() -> {
+            server.put(object("Machine", "team", "c", "demo"));
+            return events.stream().anyMatch(event -> event.endsWith(" c"));
+          });
       server.remove("/apis/cluster.x-k8s.io/v1beta2/namespaces/team/machines/a");
       await().until(() -> events.contains("DELETED a"));
     }
@@ -256,10 +254,9 @@ class ApiClientTest {
 
     try (ClusterWatch _ = ClusterWatch.start(api, "team")) {
       await()
-          .until(
-              () ->
-                  server.requests.stream()
-                      .anyMatch(request -> request.contains("managedplanes?watch=true")));
+          .until(() ->
+              server.requests.stream()
+                  .anyMatch(request -> request.contains("managedplanes?watch=true")));
     }
   }
 
@@ -271,13 +268,12 @@ class ApiClientTest {
     String selector = "cluster.x-k8s.io/cluster-name=demo";
     try (ClusterWatch watch = ClusterWatch.start(api, "team", selector)) {
       await()
-          .until(
-              () -> {
-                server.put(object("Machine", "team", "new", "demo"));
-                return server.requests.stream()
-                        .anyMatch(one -> one.contains("/machines?") && one.contains("watch=true"))
-                    && watch.list(CORE, "Machine", selector).size() == 111;
-              });
+          .until(() -> {
+            server.put(object("Machine", "team", "new", "demo"));
+            return server.requests.stream()
+                    .anyMatch(one -> one.contains("/machines?") && one.contains("watch=true"))
+                && watch.list(CORE, "Machine", selector).size() == 111;
+          });
       long lists = countListsOfMachines();
 
       server.remove("/apis/cluster.x-k8s.io/v1beta2/namespaces/team/machines/m0");

@@ -23,9 +23,9 @@ class CredentialPluginTest {
     CredentialPlugin plugin =
         plugin(
             """
-        echo "$KUBERNETES_EXEC_INFO" >> "$0.calls"
-        echo '{"status":{"token":"'$PROFILE'","expirationTimestamp":"2026-01-01T12:15:00Z"}}'
-        """);
+            echo "$KUBERNETES_EXEC_INFO" >> "$0.calls"
+            echo '{"status":{"token":"'$PROFILE'","expirationTimestamp":"2026-01-01T12:15:00Z"}}'
+            """);
 
     assertThat(plugin.credential(NOON).token()).contains("prod");
     plugin.credential(NOON.plusSeconds(600));

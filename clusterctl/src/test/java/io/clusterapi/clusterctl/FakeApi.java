@@ -271,23 +271,22 @@ public final class FakeApi implements AutoCloseable {
   private ObjectNode groups() {
     ObjectNode list = JSON.createObjectNode().put("kind", "APIGroupDiscoveryList");
     ArrayNode groups = list.putArray("items");
-    served.forEach(
-        (apiVersion, kinds) -> {
-          if (apiVersion.contains("/")) {
-            ObjectNode group = groups.addObject();
-            group.putObject("metadata").put("name", apiVersion.split("/")[0]);
-            ObjectNode version = group.putArray("versions").addObject();
-            version.put("version", apiVersion.split("/")[1]).put("freshness", freshness);
-            ArrayNode resources = version.putArray("resources");
-            for (String kind : kinds) {
-              String[] parts = kind.split(":");
-              ObjectNode resource = resources.addObject();
-              resource.put("resource", parts[1]);
-              resource.put("scope", Boolean.parseBoolean(parts[2]) ? "Namespaced" : "Cluster");
-              resource.putObject("responseKind").put("kind", parts[0]);
-            }
-          }
-        });
+    served.forEach((apiVersion, kinds) -> {
+      if (apiVersion.contains("/")) {
+        ObjectNode group = groups.addObject();
+        group.putObject("metadata").put("name", apiVersion.split("/")[0]);
+        ObjectNode version = group.putArray("versions").addObject();
+        version.put("version", apiVersion.split("/")[1]).put("freshness", freshness);
+        ArrayNode resources = version.putArray("resources");
+        for (String kind : kinds) {
+          String[] parts = kind.split(":");
+          ObjectNode resource = resources.addObject();
+          resource.put("resource", parts[1]);
+          resource.put("scope", Boolean.parseBoolean(parts[2]) ? "Namespaced" : "Cluster");
+          resource.putObject("responseKind").put("kind", parts[0]);
+        }
+      }
+    });
     return list;
   }
 

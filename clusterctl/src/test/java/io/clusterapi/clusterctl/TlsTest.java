@@ -229,12 +229,11 @@ class TlsTest {
 
   private static void copy(Socket from, Socket to) {
     new Thread(
-            new FutureTask<>(
-                () -> {
-                  try (to) {
-                    return from.getInputStream().transferTo(to.getOutputStream());
-                  }
-                }))
+            new FutureTask<>(() -> {
+              try (to) {
+                return from.getInputStream().transferTo(to.getOutputStream());
+              }
+            }))
         .start();
   }
 

@@ -103,10 +103,9 @@ class AksFlavorsTest {
         "three other Machines with Nodes",
         () ->
             cluster.machines().stream()
-                .map(
-                    machine ->
-                        machine.path("status").has("nodeRef")
-                            && !first.contains(machine.at("/metadata/name").asText()))
+                .map(machine ->
+                    machine.path("status").has("nodeRef")
+                        && !first.contains(machine.at("/metadata/name").asText()))
                 .toList()
                 .equals(List.of(true, true, true)));
   }
@@ -147,11 +146,10 @@ class AksFlavorsTest {
     Supplier<List<String>> nodes =
         () ->
             cluster.machines().stream()
-                .map(
-                    one ->
-                        one.at("/spec/providerID").asText()
-                            + " "
-                            + one.at("/status/nodeInfo/systemUUID").asText())
+                .map(one ->
+                    one.at("/spec/providerID").asText()
+                        + " "
+                        + one.at("/status/nodeInfo/systemUUID").asText())
                 .sorted()
                 .toList();
     List<String> before = nodes.get();

@@ -253,14 +253,13 @@ class AksTest {
     Awaitility.await()
         .atMost(Settings.patience())
         .pollInterval(Duration.ofSeconds(10))
-        .untilAsserted(
-            () ->
-                assertThat(
-                        new ClassCluster(stack, cluster(SHOP))
-                            .clusterctl(Map.of(), "", "describe", "cluster", SHOP)
-                            .out()
-                            .split("NAME", 2)[0])
-                    .contains(text));
+        .untilAsserted(() ->
+            assertThat(
+                    new ClassCluster(stack, cluster(SHOP))
+                        .clusterctl(Map.of(), "", "describe", "cluster", SHOP)
+                        .out()
+                        .split("NAME", 2)[0])
+                .contains(text));
   }
 
   private void awaitBoth(String version) throws InterruptedException {

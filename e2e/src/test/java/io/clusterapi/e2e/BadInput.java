@@ -110,30 +110,30 @@ record BadInput(String what, String path, String body, List<Integer> codes, List
 
   private static String cluster(String name, String specLine) {
     return """
-        apiVersion: cluster.x-k8s.io/v1beta2
-        kind: Cluster
-        metadata: {name: %s, namespace: bad-input}
-        spec:
-          %s
-        """
+    apiVersion: cluster.x-k8s.io/v1beta2
+    kind: Cluster
+    metadata: {name: %s, namespace: bad-input}
+    spec:
+      %s
+    """
         .formatted(name, specLine);
   }
 
   private static String controlPlane(String replicas) {
     return """
-        apiVersion: controlplane.cluster.x-k8s.io/v1beta2
-        kind: KubeadmControlPlane
-        metadata: {name: bad, namespace: bad-input}
+    apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+    kind: KubeadmControlPlane
+    metadata: {name: bad, namespace: bad-input}
+    spec:
+      %s
+      version: v1.35.3
+      machineTemplate:
         spec:
-          %s
-          version: v1.35.3
-          machineTemplate:
-            spec:
-              infrastructureRef:
-                apiGroup: infrastructure.cluster.x-k8s.io
-                kind: AWSMachineTemplate
-                name: bad
-        """
+          infrastructureRef:
+            apiGroup: infrastructure.cluster.x-k8s.io
+            kind: AWSMachineTemplate
+            name: bad
+    """
         .formatted(replicas);
   }
 

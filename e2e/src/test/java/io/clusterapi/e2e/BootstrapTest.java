@@ -124,16 +124,12 @@ class BootstrapTest {
         .isPresent();
     await()
         .atMost(Settings.patience())
-        .untilAsserted(
-            () ->
-                assertThat(
-                        host.list(
-                                "v1",
-                                "Secret",
-                                "kube-system",
-                                "name=cilium,version=2,status=deployed")
-                            .items())
-                    .hasSize(1));
+        .untilAsserted(() ->
+            assertThat(
+                    host.list(
+                            "v1", "Secret", "kube-system", "name=cilium,version=2,status=deployed")
+                        .items())
+                .hasSize(1));
   }
 
   @Test

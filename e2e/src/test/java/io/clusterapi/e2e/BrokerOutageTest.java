@@ -85,13 +85,12 @@ class BrokerOutageTest {
   private long latestEventOfTheNote() {
     EventCodec codec = new EventCodec();
     return stack.events().records(Topics.RESOURCE_CHANGED.name()).stream()
-        .filter(
-            record -> {
-              RecordKey key = RecordKey.parse(record.key());
-              return key.namespace().equals(NAMESPACE)
-                  && key.kind().equals("ConfigMap")
-                  && key.name().equals("note");
-            })
+        .filter(record -> {
+          RecordKey key = RecordKey.parse(record.key());
+          return key.namespace().equals(NAMESPACE)
+              && key.kind().equals("ConfigMap")
+              && key.name().equals("note");
+        })
         .map(record -> record.value() == null ? null : codec.decode(record.value()))
         .filter(Objects::nonNull)
         .mapToLong(event -> ((ResourceChanged) event).getMeta().getResourceVersion())

@@ -36,15 +36,14 @@ public final class Caller implements AutoCloseable {
 
   /** Reads a page. */
   static Caller start(URI page) {
-    return start(
-        () -> {
-          var connection = page.toURL().openConnection();
-          connection.setConnectTimeout(5_000);
-          connection.setReadTimeout(5_000);
-          try (InputStream body = connection.getInputStream()) {
-            return body.readAllBytes();
-          }
-        });
+    return start(() -> {
+      var connection = page.toURL().openConnection();
+      connection.setConnectTimeout(5_000);
+      connection.setReadTimeout(5_000);
+      try (InputStream body = connection.getInputStream()) {
+        return body.readAllBytes();
+      }
+    });
   }
 
   /** Asks an API server for its Namespaces. */

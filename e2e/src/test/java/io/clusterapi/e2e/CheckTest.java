@@ -192,10 +192,9 @@ docker | | v1.33.3 | v1.33.3-missing | image | spec.template.spec.backend.docker
         Files.readString(Settings.root().resolve("e2e/src/test/resources/eks-upgrade.yaml"));
     return Manifests.read(text, Limits.DEFAULT).stream()
         .map(ManifestObject::tree)
-        .filter(
-            one ->
-                !one.path("kind").asText().equals("Cluster")
-                    || one.at("/metadata/name").asText().equals(cluster))
+        .filter(one ->
+            !one.path("kind").asText().equals("Cluster")
+                || one.at("/metadata/name").asText().equals(cluster))
         .toList();
   }
 

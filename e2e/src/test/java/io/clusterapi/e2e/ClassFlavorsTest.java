@@ -110,9 +110,8 @@ class ClassFlavorsTest {
               "the label of the new class",
               () ->
                   one.cluster().workerMachines().stream()
-                      .allMatch(
-                          machine ->
-                              machine.at("/metadata/labels/class").asText().equals("rebased")));
+                      .allMatch(machine ->
+                          machine.at("/metadata/labels/class").asText().equals("rebased")));
       one.awaitSettled(1, 2);
       assertThat(one.machineNames()).isEqualTo(machines);
     }
@@ -129,7 +128,8 @@ class ClassFlavorsTest {
     List<ObjectNode> copies =
         objects.stream()
             .filter(ClassFlavorsTest::isOfClass)
-            .map(object -> ClassCluster.yaml(object.toString().replace(VERSIONS.getFirst(), version)))
+            .map(object ->
+                ClassCluster.yaml(object.toString().replace(VERSIONS.getFirst(), version)))
             .map(Conversion::toStorage)
             .toList();
     for (ObjectNode copy : copies) {

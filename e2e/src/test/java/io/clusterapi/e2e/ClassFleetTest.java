@@ -122,10 +122,9 @@ class ClassFleetTest {
     Awaitility.await(what)
         .atMost(Settings.patience())
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () ->
-                probe.metric(Component.CLUSTER, PLANS) >= before.counter(PLANS) + clusters
-                    && probe.metric(Component.CLUSTER, "capi_operations_in_flight") == 0);
+        .until(() ->
+            probe.metric(Component.CLUSTER, PLANS) >= before.counter(PLANS) + clusters
+                && probe.metric(Component.CLUSTER, "capi_operations_in_flight") == 0);
     assertThat(probe.awaitQuiet(Settings.patience())).isTrue();
     Reading used = probe.read().since(before);
     System.out.printf(

@@ -86,11 +86,10 @@ class ConcurrentWritersTest {
     assertThat(answers.stream().filter(answer -> answer.code() == 201)).hasSize(1);
     assertThat(answers.stream().filter(answer -> answer.code() != 201))
         .hasSize(CREATORS - 1)
-        .allSatisfy(
-            answer -> {
-              assertThat(answer.code()).as(answer.text()).isEqualTo(409);
-              assertThat(answer.json().path("reason").asText()).isEqualTo("AlreadyExists");
-            });
+        .allSatisfy(answer -> {
+          assertThat(answer.code()).as(answer.text()).isEqualTo(409);
+          assertThat(answer.json().path("reason").asText()).isEqualTo("AlreadyExists");
+        });
     assertThat(delete(collection + "/contested")).isEqualTo(200);
   }
 
@@ -103,12 +102,11 @@ class ConcurrentWritersTest {
         atOnce(WRITERS / 4, () -> applied(object, "other", "2", false)).stream().toList();
 
     assertThat(answers)
-        .allSatisfy(
-            answer -> {
-              assertThat(answer.code()).as(answer.text()).isEqualTo(409);
-              assertThat(answer.json().path("reason").asText()).isEqualTo("Conflict");
-              assertThat(answer.text()).contains("first", ".data.shared");
-            });
+        .allSatisfy(answer -> {
+          assertThat(answer.code()).as(answer.text()).isEqualTo(409);
+          assertThat(answer.json().path("reason").asText()).isEqualTo("Conflict");
+          assertThat(answer.text()).contains("first", ".data.shared");
+        });
     assertThat(applied(object, "other", "2", true).code()).isEqualTo(200);
     assertThat(stack.http().get(object).json().at("/data/shared").asText()).isEqualTo("2");
     assertThat(applied(object, "first", "3", false).code()).isEqualTo(409);
@@ -154,11 +152,11 @@ class ConcurrentWritersTest {
 
   private static String manifest(String apiVersion, String kind, String name) {
     return """
-        apiVersion: %s
-        kind: %s
-        metadata: {name: %s, annotations: {counter: "0"}}
-        %s
-        """
+    apiVersion: %s
+    kind: %s
+    metadata: {name: %s, annotations: {counter: "0"}}
+    %s
+    """
         .formatted(apiVersion, kind, name, kind.equals("Cluster") ? PAUSED : "");
   }
 
@@ -169,12 +167,11 @@ class ConcurrentWritersTest {
       List<Future<T>> running = new ArrayList<>();
       for (int i = 0; i < many; i++) {
         running.add(
-            threads.submit(
-                () -> {
-                  together.countDown();
-                  together.await();
-                  return work.call();
-                }));
+            threads.submit(() -> {
+              together.countDown();
+              together.await();
+              return work.call();
+            }));
       }
       List<T> results = new ArrayList<>();
       for (Future<T> each : running) {

@@ -82,9 +82,8 @@ class EksTest {
         "one worker of v1.36",
         () ->
             cluster.machines().stream()
-                .map(
-                    machine ->
-                        machine.at("/status/nodeInfo/kubeletVersion").asText().startsWith("v1.36."))
+                .map(machine ->
+                    machine.at("/status/nodeInfo/kubeletVersion").asText().startsWith("v1.36."))
                 .toList()
                 .equals(List.of(true)));
     cluster.awaitReady(0, 1);

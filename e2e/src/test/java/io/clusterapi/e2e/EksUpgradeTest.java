@@ -58,9 +58,8 @@ class EksUpgradeTest {
                   "--timeout=" + Settings.patience().toSeconds()))
           .contains("the cloud upgrades it", name + " runs v1.35.3.");
       assertThat(new TestCluster(stack, NAMESPACE, name).machines())
-          .allMatch(
-              machine ->
-                  machine.at("/status/nodeInfo/kubeletVersion").asText().startsWith("v1.35."));
+          .allMatch(machine ->
+              machine.at("/status/nodeInfo/kubeletVersion").asText().startsWith("v1.35."));
     }
     awaitWorkers(stack, POOLED, 2);
     assertThat(clusterctl("describe", "cluster", POOLED))

@@ -140,9 +140,8 @@ class EtcdMembersTest {
                 .flatMap(machine -> machine.at("/status/conditions").valueStream())
                 .filter(
                     condition -> condition.path("reason").asText().equals("WaitingForReplacement"))
-                .anyMatch(
-                    condition ->
-                        condition.path("message").asText().contains("corresponding Node")));
+                .anyMatch(condition ->
+                    condition.path("message").asText().contains("corresponding Node")));
     return deleted;
   }
 

@@ -83,12 +83,10 @@ class EventStreamTest {
     cluster.deleteAndAwaitGone(bundle);
     Awaitility.await("the Cluster's tombstones")
         .atMost(Settings.patience())
-        .until(
-            () ->
-                ofTheCluster().stream()
-                    .filter(event -> event.value() == null)
-                    .anyMatch(
-                        event -> event.record().topic().equals(Topics.CLUSTER_OBSERVED.name())));
+        .until(() ->
+            ofTheCluster().stream()
+                .filter(event -> event.value() == null)
+                .anyMatch(event -> event.record().topic().equals(Topics.CLUSTER_OBSERVED.name())));
     events = ofTheCluster();
   }
 
@@ -138,11 +136,10 @@ class EventStreamTest {
   @Test
   void everythingOfTheClusterIsInOnePartitionOfEachTopic() {
     Map<String, Set<Integer>> partitions = new HashMap<>();
-    events.forEach(
-        event ->
-            partitions
-                .computeIfAbsent(event.record().topic(), _ -> new TreeSet<>())
-                .add(event.record().partition()));
+    events.forEach(event ->
+        partitions
+            .computeIfAbsent(event.record().topic(), _ -> new TreeSet<>())
+            .add(event.record().partition()));
     assertThat(partitions).allSatisfy((topic, used) -> assertThat(used).as(topic).hasSize(1));
   }
 
@@ -220,30 +217,28 @@ class EventStreamTest {
     }
     assertThat(acts).hasSizeGreaterThan(20);
     assertThat(acts)
-        .allSatisfy(
-            act -> {
-              assertThat(act.getReason()).matches("[A-Z][A-Za-z0-9]+");
-              assertThat(act.getMessage()).as(act.getReason()).isNotBlank();
-              assertThat(ReasonCatalog.find(act.getReason())).as(act.toString()).isPresent();
-            });
+        .allSatisfy(act -> {
+          assertThat(act.getReason()).matches("[A-Z][A-Za-z0-9]+");
+          assertThat(act.getMessage()).as(act.getReason()).isNotBlank();
+          assertThat(ReasonCatalog.find(act.getReason())).as(act.toString()).isPresent();
+        });
     assertThat(acts).extracting(Act::getCondition).contains("Ready", "");
   }
 
   @Test
   void everyRecordCarriesTheHeadersOfCloudEvents() {
     assertThat(events)
-        .allSatisfy(
-            event -> {
-              assertThat(event.header("ce_specversion")).isEqualTo("1.0");
-              assertThat(event.header("ce_id")).isNotBlank();
-              assertThat(event.header("ce_source")).startsWith("/capi/");
-              assertThat(event.header("ce_subject")).isNotBlank();
-              assertThat(Instant.parse(event.header("ce_time"))).isBeforeOrEqualTo(Instant.now());
-              assertThat(event.header("content-type")).isEqualTo("application/avro");
-              if (event.value() != null) {
-                assertThat(event.header("ce_type")).isEqualTo(event.value().getClass().getName());
-              }
-            });
+        .allSatisfy(event -> {
+          assertThat(event.header("ce_specversion")).isEqualTo("1.0");
+          assertThat(event.header("ce_id")).isNotBlank();
+          assertThat(event.header("ce_source")).startsWith("/capi/");
+          assertThat(event.header("ce_subject")).isNotBlank();
+          assertThat(Instant.parse(event.header("ce_time"))).isBeforeOrEqualTo(Instant.now());
+          assertThat(event.header("content-type")).isEqualTo("application/avro");
+          if (event.value() != null) {
+            assertThat(event.header("ce_type")).isEqualTo(event.value().getClass().getName());
+          }
+        });
   }
 
   @Test

@@ -80,13 +80,13 @@ class ExtensionsTest {
           apply(
               cluster,
               """
-          name: outside
-          external:
-            discoverVariablesExtension: on-discovervariables.extended
-            generatePatchesExtension: on-generatepatches.extended
-            validateTopologyExtension: on-validatetopology.extended
-            settings: {from: class}
-          """);
+              name: outside
+              external:
+                discoverVariablesExtension: on-discovervariables.extended
+                generatePatchesExtension: on-generatepatches.extended
+                validateTopologyExtension: on-validatetopology.extended
+                settings: {from: class}
+              """);
 
       awaitHook(cluster, "BeforeClusterCreate");
       extension.on("BeforeClusterCreate", PASS);
@@ -99,14 +99,12 @@ class ExtensionsTest {
       assertThat(topology.all("AWSMachine"))
           .extracting(host -> host.at("/spec/instanceType").asText())
           .containsExactly("m5.xlarge", "m5.xlarge");
-      assertThatThrownBy(
-              () ->
-                  topology.edit(
-                      edited ->
-                          edited
-                              .withArray("/variables")
-                              .removeAll()
-                              .add(ClassCluster.yaml("{name: size, value: 5}"))))
+      assertThatThrownBy(() ->
+              topology.edit(edited ->
+                  edited
+                      .withArray("/variables")
+                      .removeAll()
+                      .add(ClassCluster.yaml("{name: size, value: 5}"))))
           .hasMessageContaining("variables[size]");
 
       topology.edit(edited -> edited.put("version", "v1.35.3"));
@@ -137,10 +135,9 @@ class ExtensionsTest {
           .containsExactlyElementsOf(HOOKS);
       assertThat(extension.requests())
           .filteredOn(request -> request.has("cluster"))
-          .allMatch(
-              request ->
-                  request.at("/settings/from").asText().equals("config")
-                      && !request.path("cluster").has("status"));
+          .allMatch(request ->
+              request.at("/settings/from").asText().equals("config")
+                  && !request.path("cluster").has("status"));
       assertThat(extension.requests())
           .filteredOn(request -> request.has("items"))
           .allMatch(request -> request.at("/settings/from").asText().equals("class"));
@@ -241,14 +238,14 @@ class ExtensionsTest {
         .apply(
             ClassCluster.yaml(
                 """
-        apiVersion: %s
-        kind: ExtensionConfig
-        metadata: {name: %s}
-        spec:
-          clientConfig: {url: "%s", caBundle: %s}
-          namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %s}}
-          settings: {from: config}
-        """
+                apiVersion: %s
+                kind: ExtensionConfig
+                metadata: {name: %s}
+                spec:
+                  clientConfig: {url: "%s", caBundle: %s}
+                  namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %s}}
+                  settings: {from: config}
+                """
                     .formatted(RUNTIME, name, extension.url(), extension.caBundle(), namespace)));
   }
 

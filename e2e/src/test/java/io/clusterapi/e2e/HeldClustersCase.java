@@ -135,16 +135,14 @@ abstract class HeldClustersCase {
               + what
               + ":\n"
               + Stream.of("Cluster", "KubeadmControlPlane", "MachineDeployment", "MachinePool")
-                  .flatMap(
-                      kind ->
-                          kind.equals("Cluster")
-                              ? cluster.cluster().stream()
-                              : new ClassCluster(stack, cluster).all(kind).stream())
-                  .map(
-                      object ->
-                          name(object)
-                              + object.at("/metadata/annotations")
-                              + object.at("/status/conditions").findValuesAsText("message"))
+                  .flatMap(kind ->
+                      kind.equals("Cluster")
+                          ? cluster.cluster().stream()
+                          : new ClassCluster(stack, cluster).all(kind).stream())
+                  .map(object ->
+                      name(object)
+                          + object.at("/metadata/annotations")
+                          + object.at("/status/conditions").findValuesAsText("message"))
                   .collect(Collectors.joining("\n")),
           e);
     }
@@ -154,10 +152,9 @@ abstract class HeldClustersCase {
     List<ObjectNode> machines = cluster.machines();
     return machines.size() == count
         && machines.stream()
-            .allMatch(
-                machine ->
-                    machine.at("/spec/version").asText().equals(version)
-                        && machine.at("/status/phase").asText().equals("Running"));
+            .allMatch(machine ->
+                machine.at("/spec/version").asText().equals(version)
+                    && machine.at("/status/phase").asText().equals("Running"));
   }
 
   static boolean isHeld(TestCluster cluster, String cause) {

@@ -100,12 +100,11 @@ class HeldRolloutTest extends HeldClustersCase {
       assertThat(state(cluster)).isEqualTo(ClusterRollout.IDLE);
       assertThat(cluster.machines())
           .hasSize(5)
-          .allSatisfy(
-              machine -> {
-                assertThat(machine.at("/spec/version").asText()).isEqualTo(NEW);
-                assertThat(Instant.parse(machine.at("/metadata/creationTimestamp").asText()))
-                    .isAfterOrEqualTo(opening);
-              });
+          .allSatisfy(machine -> {
+            assertThat(machine.at("/spec/version").asText()).isEqualTo(NEW);
+            assertThat(Instant.parse(machine.at("/metadata/creationTimestamp").asText()))
+                .isAfterOrEqualTo(opening);
+          });
       await(
           cluster,
           "its events",

@@ -76,8 +76,7 @@ definitions:
         TestExtension rival = TestUpdater.covering()) {
       extension.on(
           "UpdateMachine",
-          (_, answer) ->
-              answer.put("status", "Failure").put("message", "cannot write " + SECRET));
+          (_, answer) -> answer.put("status", "Failure").put("message", "cannot write " + SECRET));
       TestUpdater.register(stack.api(), "updater", extension, cluster.namespace());
       TestUpdater.register(stack.api(), "rival", rival, cluster.namespace());
 
@@ -169,7 +168,12 @@ definitions:
                 .noneMatch(conditions -> conditions.contains("in place: "));
             assertKept(new ClassCluster(stack, cluster), uids);
             return written.containsValue("hello")
-                && cluster.workerMachines().getFirst().at("/status/phase").asText().equals("Running");
+                && cluster
+                    .workerMachines()
+                    .getFirst()
+                    .at("/status/phase")
+                    .asText()
+                    .equals("Running");
           });
       assertThat(uids(cluster.awaitReady(1, 1))).isEqualTo(uids);
     } finally {
@@ -226,8 +230,7 @@ definitions:
           "the failure",
           () -> cluster.workerMachines().getFirst().toString().contains("InPlaceUpdateFailed"));
 
-      extension.on(
-          "UpdateMachine", (_, answer) -> answer.put("updateStatus", "CompletedButDirty"));
+      extension.on("UpdateMachine", (_, answer) -> answer.put("updateStatus", "CompletedButDirty"));
       Thread.sleep(Duration.ofMinutes(5).toMillis());
       assertThat(uids(cluster.awaitReady(1, 1))).isEqualTo(uids);
       assertThat(cluster.workerMachines().getFirst().path("status").toString())
@@ -280,12 +283,11 @@ definitions:
 
   private static List<String> readOwners(ClassCluster topology) {
     return Stream.of("KubeadmControlPlane", "MachineDeployment")
-        .map(
-            kind ->
-                topology.all(kind).stream()
-                    .map(owner -> owner.at("/status/conditions"))
-                    .toList()
-                    .toString())
+        .map(kind ->
+            topology.all(kind).stream()
+                .map(owner -> owner.at("/status/conditions"))
+                .toList()
+                .toString())
         .toList();
   }
 
@@ -323,14 +325,13 @@ definitions:
   }
 
   private static void setVariable(ClassCluster topology, String name, String value) {
-    topology.edit(
-        edited ->
-            edited
-                .withArray("/variables")
-                .removeIf(variable -> variable.path("name").asText().equals(name))
-                .addObject()
-                .put("name", name)
-                .put("value", value));
+    topology.edit(edited ->
+        edited
+            .withArray("/variables")
+            .removeIf(variable -> variable.path("name").asText().equals(name))
+            .addObject()
+            .put("name", name)
+            .put("value", value));
   }
 
   private void unregister(String name) {

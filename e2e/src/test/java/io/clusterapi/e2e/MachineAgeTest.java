@@ -170,10 +170,9 @@ class MachineAgeTest extends HeldClustersCase {
     return Stream.concat(
             both.stream().map(cluster -> cluster.cluster().orElseThrow()),
             both.stream()
-                .flatMap(
-                    cluster ->
-                        Stream.of("KubeadmControlPlane", "MachineDeployment")
-                            .flatMap(kind -> new ClassCluster(stack, cluster).all(kind).stream())))
+                .flatMap(cluster ->
+                    Stream.of("KubeadmControlPlane", "MachineDeployment")
+                        .flatMap(kind -> new ClassCluster(stack, cluster).all(kind).stream())))
         .map(object -> object.at("/metadata/generation"))
         .toList();
   }

@@ -164,9 +164,8 @@ public class MachinePoolTest {
           "two drains that the budget holds",
           () ->
               cluster.workerMachines().stream()
-                      .filter(
-                          machine ->
-                              machine.path("status").toString().contains("disruption budget"))
+                      .filter(machine ->
+                          machine.path("status").toString().contains("disruption budget"))
                       .count()
                   == 2);
       workload.resource(budget).delete();

@@ -38,13 +38,12 @@ class ManifestTopicTest {
         topic.submit("make-published", "apply", manifest, bundle.objects().size());
     assertThat(applied).hasSameSizeAs(bundle.objects());
     assertThat(applied)
-        .allSatisfy(
-            result -> {
-              assertThat(result.getOutcome()).as(result.toString()).isEqualTo(Outcome.ACCEPTED);
-              assertThat(result.getAction()).isEqualTo(ManifestAction.APPLY);
-              assertThat(result.getNamespace()).isEqualTo(NAMESPACE);
-              assertThat(result.getResourceVersion()).isPositive();
-            });
+        .allSatisfy(result -> {
+          assertThat(result.getOutcome()).as(result.toString()).isEqualTo(Outcome.ACCEPTED);
+          assertThat(result.getAction()).isEqualTo(ManifestAction.APPLY);
+          assertThat(result.getNamespace()).isEqualTo(NAMESPACE);
+          assertThat(result.getResourceVersion()).isPositive();
+        });
     assertThat(applied)
         .extracting(ManifestResult::getKind)
         .containsExactlyElementsOf(

@@ -340,12 +340,9 @@ class MoveTest {
         .atMost(Settings.patience())
         .pollInterval(Duration.ofMillis(500))
         .during(Duration.ofSeconds(3))
-        .until(
-            () ->
-                rows(
-                        source,
-                        "select id from %1$s.operation" + HERE + " and '%1$s' like 'provider%%'")
-                    .isEmpty());
+        .until(() ->
+            rows(source, "select id from %1$s.operation" + HERE + " and '%1$s' like 'provider%%'")
+                .isEmpty());
     return ledger(false);
   }
 

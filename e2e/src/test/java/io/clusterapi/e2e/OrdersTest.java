@@ -52,7 +52,8 @@ class OrdersTest {
         .until(() -> Instant.now().isAfter(overdue));
     assertThat(orders.findCluster().orElseThrow().path("metadata").has("deletionTimestamp"))
         .isFalse();
-    assertThat(OperationObjects.describe(orders.list("DeletionRequest").getFirst())).startsWith("Held");
+    assertThat(OperationObjects.describe(orders.list("DeletionRequest").getFirst()))
+        .startsWith("Held");
 
     ObjectNode release = request.objectNode();
     release.withObject("/metadata/annotations").putNull(Orders.HELD);

@@ -204,11 +204,10 @@ class PlaneBackupTest {
             .bundle(List.of(Map.of(EndpointAddresses.VARIABLE, EndpointAddresses.next())));
     bundle.objects().stream()
         .filter(object -> object.path("kind").asText().equals("KubeadmControlPlane"))
-        .forEach(
-            object ->
-                object
-                    .withObject("/spec/kubeadmConfigSpec/clusterConfiguration")
-                    .put("encryptionAlgorithm", "ECDSA-P256"));
+        .forEach(object ->
+            object
+                .withObject("/spec/kubeadmConfigSpec/clusterConfiguration")
+                .put("encryptionAlgorithm", "ECDSA-P256"));
     return bundle;
   }
 
@@ -223,12 +222,10 @@ class PlaneBackupTest {
         .atMost(Settings.patience())
         .pollInterval(Duration.ofMillis(500))
         .during(Duration.ofSeconds(3))
-        .until(
-            () ->
-                StoredRows.inEachSchema(
-                        plane.local(),
-                        "select id from %1$s.operation where '%1$s' like 'provider%%'")
-                    .isEmpty());
+        .until(() ->
+            StoredRows.inEachSchema(
+                    plane.local(), "select id from %1$s.operation where '%1$s' like 'provider%%'")
+                .isEmpty());
   }
 
   private List<JsonNode> ledger() {

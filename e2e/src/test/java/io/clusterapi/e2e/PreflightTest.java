@@ -145,10 +145,9 @@ class PreflightTest {
       await()
           .atMost(Settings.patience())
           .pollInterval(Duration.ofSeconds(2))
-          .untilAsserted(
-              () ->
-                  assertThat(run(cluster, 1, "upgrade check", "--to=" + NEW))
-                      .containsPattern("failed +etcd +KubeadmControlPlane asked"));
+          .untilAsserted(() ->
+              assertThat(run(cluster, 1, "upgrade check", "--to=" + NEW))
+                  .containsPattern("failed +etcd +KubeadmControlPlane asked"));
     }
     assertThat(checks(cluster)).isEmpty();
   }
@@ -170,12 +169,10 @@ class PreflightTest {
 
     await()
         .atMost(Settings.patience())
-        .untilAsserted(
-            () ->
-                assertThat(stack.api().list("v1", "Event", "warned").items())
-                    .filteredOn(event -> event.path("type").asText().equals("Warning"))
-                    .anyMatch(
-                        event -> event.path("message").asText().contains("skew: Node stray")));
+        .untilAsserted(() ->
+            assertThat(stack.api().list("v1", "Event", "warned").items())
+                .filteredOn(event -> event.path("type").asText().equals("Warning"))
+                .anyMatch(event -> event.path("message").asText().contains("skew: Node stray")));
     cluster.await(
         "a new control plane", () -> versions(cluster.controlPlaneMachines()).equals(List.of(NEW)));
     assertThat(checks(cluster)).hasSize(1);

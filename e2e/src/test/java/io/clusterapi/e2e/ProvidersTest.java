@@ -64,13 +64,12 @@ class ProvidersTest {
     for (Made made : all.values()) {
       made.cluster().awaitReady(made.controlPlane(), made.workers());
     }
-    all.forEach(
-        (infrastructure, made) ->
-            assertThat(made.cluster().machines())
-                .hasSize(made.controlPlane() + made.workers())
-                .extracting(machine -> machine.at("/spec/providerID").asText())
-                .doesNotHaveDuplicates()
-                .allMatch(id -> id.startsWith(infrastructure + "://")));
+    all.forEach((infrastructure, made) ->
+        assertThat(made.cluster().machines())
+            .hasSize(made.controlPlane() + made.workers())
+            .extracting(machine -> machine.at("/spec/providerID").asText())
+            .doesNotHaveDuplicates()
+            .allMatch(id -> id.startsWith(infrastructure + "://")));
 
     for (Map.Entry<String, Made> made : all.entrySet()) {
       assertThat(StoredRows.clustersHeardOf(stack.local(), made.getKey()))
@@ -110,13 +109,12 @@ class ProvidersTest {
   void theGatewayAndEachServiceLoadTheNativeCryptography() {
     assertThat(Component.simulatedStackServices())
         .contains(Component.GATEWAY)
-        .allSatisfy(
-            service ->
-                assertThat(
-                        Files.readAllLines(
-                            Path.of("/proc/%d/maps".formatted(stack.local().pid(service)))))
-                    .as(service.id())
-                    .anyMatch(line -> line.contains("libamazonCorrettoCryptoProvider")));
+        .allSatisfy(service ->
+            assertThat(
+                    Files.readAllLines(
+                        Path.of("/proc/%d/maps".formatted(stack.local().pid(service)))))
+                .as(service.id())
+                .anyMatch(line -> line.contains("libamazonCorrettoCryptoProvider")));
   }
 
   /**
@@ -130,10 +128,9 @@ class ProvidersTest {
         () ->
             cluster.machines().size() == 3
                 && cluster.machines().stream()
-                    .allMatch(
-                        machine ->
-                            machine.at("/status/phase").asText().equals("Provisioned")
-                                && nodeHealth(machine).contains("azure:///subscriptions/")));
+                    .allMatch(machine ->
+                        machine.at("/status/phase").asText().equals("Provisioned")
+                            && nodeHealth(machine).contains("azure:///subscriptions/")));
     try (KubernetesClient client = WorkloadCluster.client(cluster)) {
       Awaitility.await()
           .atMost(Settings.patience())
@@ -159,10 +156,9 @@ class ProvidersTest {
     Bundle bundle =
         Settings.upstreamManifests()
             .map(folder -> UpstreamTemplate.generate(folder, infrastructure, cluster))
-            .orElseGet(
-                () ->
-                    new Recipe(infrastructure, "default", cluster.name(), Recipe.KUBERNETES, 3, 2)
-                        .bundle(List.of()));
+            .orElseGet(() ->
+                new Recipe(infrastructure, "default", cluster.name(), Recipe.KUBERNETES, 3, 2)
+                    .bundle(List.of()));
     return new Made(
         cluster,
         bundle,

@@ -170,11 +170,10 @@ class QuietRestartTest {
       CompletableFuture<Void> start = Background.run(() -> local.startService(service));
       starts.add(start);
       patiently()
-          .until(
-              () ->
-                  start.isDone()
-                      || Files.readString(local.logFile(service))
-                          .contains("does not resolve. This service waits"));
+          .until(() ->
+              start.isDone()
+                  || Files.readString(local.logFile(service))
+                      .contains("does not resolve. This service waits"));
       assertThat(start).isNotDone();
     }
 
@@ -190,11 +189,10 @@ class QuietRestartTest {
 
   private static void awaitHealth(List<URI> processes, String text) {
     patiently()
-        .untilAsserted(
-            () ->
-                assertThat(processes)
-                    .map(process -> read(process, "well"))
-                    .allMatch(health -> health.contains(text)));
+        .untilAsserted(() ->
+            assertThat(processes)
+                .map(process -> read(process, "well"))
+                .allMatch(health -> health.contains(text)));
   }
 
   private static String read(URI process, String check) throws Exception {

@@ -162,9 +162,8 @@ final class ReleasedStore {
             .stream()
             .filter(record -> record.value() != null)
             // A submission may be plain YAML.
-            .filter(
-                record ->
-                    !record.topic().equals(MANIFESTS) || EventCodec.looksEncoded(record.value()))
+            .filter(record ->
+                !record.topic().equals(MANIFESTS) || EventCodec.looksEncoded(record.value()))
             .map(ConsumerRecord::value)
             .toList();
     List<byte[]> views = payloads(trial, "view");
@@ -192,18 +191,17 @@ final class ReleasedStore {
     assertThat(stored)
         .filteredOn(row -> !List.of(exceptKinds).contains(row.kind()))
         .filteredOn(row -> !(row.kind().equals("Secret") && row.name().startsWith("demo-mp-0-")))
-        .allSatisfy(
-            row -> {
-              Kind kind =
-                  Kinds.all().stream()
-                      .filter(any -> any.kind().equals(row.kind()))
-                      .findFirst()
-                      .orElseThrow();
-              assertThat(
-                      api.get(kind.apiVersion(), row.kind(), row.namespace(), row.name())
-                          .map(object -> object.at("/metadata/uid").asText()))
-                  .contains(row.uid());
-            });
+        .allSatisfy(row -> {
+          Kind kind =
+              Kinds.all().stream()
+                  .filter(any -> any.kind().equals(row.kind()))
+                  .findFirst()
+                  .orElseThrow();
+          assertThat(
+                  api.get(kind.apiVersion(), row.kind(), row.namespace(), row.name())
+                      .map(object -> object.at("/metadata/uid").asText()))
+              .contains(row.uid());
+        });
   }
 
   /** Checks that no Machine is ending, and answers the names of those that the store lacks. */
@@ -220,10 +218,9 @@ final class ReleasedStore {
   }
 
   static void awaitAvailable(ApiClient api, int clusters) {
-    eventually(
-        () ->
-            clusters(api).stream().filter(one -> hasCondition(one, "Available", "True")).count()
-                == clusters);
+    eventually(() ->
+        clusters(api).stream().filter(one -> hasCondition(one, "Available", "True")).count()
+            == clusters);
   }
 
   /**
@@ -231,9 +228,8 @@ final class ReleasedStore {
    */
   void deleteAllAndCheck(ApiClient api) throws Exception {
     clusters(api)
-        .forEach(
-            cluster ->
-                api.delete(CORE, "Cluster", "default", cluster.at("/metadata/name").asText()));
+        .forEach(cluster ->
+            api.delete(CORE, "Cluster", "default", cluster.at("/metadata/name").asText()));
     eventually(() -> clusters(api).isEmpty());
     assertThat(LedgerReader.read(options.ports().get(Component.SIMULATOR), true)).isEmpty();
     assertThat(
@@ -250,10 +246,8 @@ final class ReleasedStore {
     return object
         .at("/status/conditions")
         .valueStream()
-        .anyMatch(
-            one ->
-                one.path("type").asText().equals(type)
-                    && one.path("status").asText().equals(status));
+        .anyMatch(one ->
+            one.path("type").asText().equals(type) && one.path("status").asText().equals(status));
   }
 
   static void eventually(Callable<Boolean> fact) {
@@ -286,11 +280,10 @@ final class ReleasedStore {
     builder.environment().put(LocalSettings.variable(SNAPSHOTS), snapshots().toString());
     options
         .ports()
-        .forEach(
-            (component, port) ->
-                builder
-                    .environment()
-                    .put(LocalSettings.variable(component.portSetting()), port.toString()));
+        .forEach((component, port) ->
+            builder
+                .environment()
+                .put(LocalSettings.variable(component.portSetting()), port.toString()));
     Process process = builder.start();
     try {
       assertThat(process.waitFor()).as("%s", Files.readString(output)).isEqualTo(exitCode);

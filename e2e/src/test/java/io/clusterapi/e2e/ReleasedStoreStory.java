@@ -24,11 +24,10 @@ enum ReleasedStoreStory {
   public static void main(String[] arguments) throws Exception {
     // The clients' threads would keep this JVM alive.
     Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (_, failure) -> {
-              failure.printStackTrace();
-              System.exit(1);
-            });
+        .setUncaughtExceptionHandler((_, failure) -> {
+          failure.printStackTrace();
+          System.exit(1);
+        });
     StoredRelease release = StoredRelease.valueOf(arguments[1]);
     Path folder = Path.of(arguments[2]);
     System.out.printf("%s of %s at %s%n", arguments[0], release, Instant.now());
@@ -59,13 +58,9 @@ enum ReleasedStoreStory {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("spec").put("replicas", replicas);
     api.patch(CORE, kind, "default", name, patch);
-    eventually(
-        () ->
-            api.get(CORE, kind, "default", name)
-                    .orElseThrow()
-                    .at("/status/availableReplicas")
-                    .asInt()
-                == replicas);
+    eventually(() ->
+        api.get(CORE, kind, "default", name).orElseThrow().at("/status/availableReplicas").asInt()
+            == replicas);
   }
 
   private static void restoreBackup(ReleasedStore store, StoredRelease release, Path folder)

@@ -126,13 +126,12 @@ class ReportedProviderFilesTest {
     await()
         .atMost(Settings.patience())
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              assertThat(describeElb("DescribeListeners&ListenerArns.member.1=", "listener"))
-                  .contains("<Port>443</Port>");
-              assertThat(describeElb("DescribeTargetHealth&TargetGroupArn=", "target-group"))
-                  .contains("<Port>6443</Port>");
-            });
+        .untilAsserted(() -> {
+          assertThat(describeElb("DescribeListeners&ListenerArns.member.1=", "listener"))
+              .contains("<Port>443</Port>");
+          assertThat(describeElb("DescribeTargetHealth&TargetGroupArn=", "target-group"))
+              .contains("<Port>6443</Port>");
+        });
   }
 
   private String describeElb(String action, String type) throws IOException, InterruptedException {
@@ -169,18 +168,16 @@ class ReportedProviderFilesTest {
 
     await()
         .atMost(Settings.patience())
-        .untilAsserted(
-            () -> {
-              String groups =
-                  clouds.callAws(
-                      REGION, "autoscaling", "Version=2011-01-01&Action=DescribeAutoScalingGroups");
-              String templates =
-                  clouds.callAws(
-                      REGION, "ec2", "Version=2016-11-15&Action=DescribeLaunchTemplates");
-              assertThat(groups).containsSubsequence(">two<", ">two<");
-              assertThat(templates).contains(">two<");
-              assertThat(groups + templates).doesNotContain(">one<", "autoscaler/enabled");
-            });
+        .untilAsserted(() -> {
+          String groups =
+              clouds.callAws(
+                  REGION, "autoscaling", "Version=2011-01-01&Action=DescribeAutoScalingGroups");
+          String templates =
+              clouds.callAws(REGION, "ec2", "Version=2016-11-15&Action=DescribeLaunchTemplates");
+          assertThat(groups).containsSubsequence(">two<", ">two<");
+          assertThat(templates).contains(">two<");
+          assertThat(groups + templates).doesNotContain(">one<", "autoscaler/enabled");
+        });
   }
 
   private void awaitWorkers(int count) throws InterruptedException {
@@ -190,20 +187,18 @@ class ReportedProviderFilesTest {
             status("Available").equals("True")
                 && cluster.cluster().stream()
                     .map(found -> found.at("/status/workers"))
-                    .anyMatch(
-                        workers ->
-                            Stream.of("replicas", "availableReplicas", "upToDateReplicas")
-                                .allMatch(field -> workers.path(field).asInt() == count)));
+                    .anyMatch(workers ->
+                        Stream.of("replicas", "availableReplicas", "upToDateReplicas")
+                            .allMatch(field -> workers.path(field).asInt() == count)));
   }
 
   private void awaitCondition(String apiVersion, String kind, String words) {
     await()
         .atMost(Settings.patience())
-        .untilAsserted(
-            () ->
-                assertThat(list(apiVersion, kind))
-                    .extracting(object -> object.at("/status/conditions").toString())
-                    .anyMatch(conditions -> conditions.contains(words)));
+        .untilAsserted(() ->
+            assertThat(list(apiVersion, kind))
+                .extracting(object -> object.at("/status/conditions").toString())
+                .anyMatch(conditions -> conditions.contains(words)));
   }
 
   /** The status of a condition of the Cluster; empty while it has none. */

@@ -128,10 +128,9 @@ class SecretsStayInsideTest {
     assertThat(shop.cluster().orElseThrow().path("status").toString()).doesNotContain(VARIABLE);
     assertThat(stack.api().read(history, "read").toString()).doesNotContain(VARIABLE);
     assertThat(leaks.inDatabase(stack.local())).noneMatch(leak -> leak.contains(".history_"));
-    assertThatThrownBy(
-            () ->
-                new ClassCluster(stack, shop)
-                    .edit(topology -> topology.withObject("/controlPlane").put("replicas", 3)))
+    assertThatThrownBy(() ->
+            new ClassCluster(stack, shop)
+                .edit(topology -> topology.withObject("/controlPlane").put("replicas", 3)))
         .as("the answer to the writer")
         .hasMessageContaining(VARIABLE);
     GatheredBundle gathered = gather("shop -n secretive-class");

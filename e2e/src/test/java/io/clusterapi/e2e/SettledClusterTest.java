@@ -73,20 +73,19 @@ class SettledClusterTest {
     calls.replaceAll((call, count) -> count - before.getOrDefault(call, 0L));
     calls.values().removeIf(count -> count == 0);
     System.out.println("an hour at rest: " + calls);
-    assertSoftly(
-        softly -> {
-          softly.assertThat(workAfter).isEqualTo(work);
-          softly.assertThat(calls.getOrDefault("etcd", 0L)).as("connections to etcd").isLessThan(2);
-          softly
-              .assertThat(calls)
-              .containsEntry("ec2:DescribeSecurityGroups", 6L)
-              .containsEntry("ec2:DescribeRouteTables", 6L)
-              .doesNotContainKeys(
-                  "ec2:DescribeVpcs",
-                  "ec2:DescribeSubnets",
-                  "ec2:DescribeNatGateways",
-                  "ec2:DescribeInternetGateways");
-        });
+    assertSoftly(softly -> {
+      softly.assertThat(workAfter).isEqualTo(work);
+      softly.assertThat(calls.getOrDefault("etcd", 0L)).as("connections to etcd").isLessThan(2);
+      softly
+          .assertThat(calls)
+          .containsEntry("ec2:DescribeSecurityGroups", 6L)
+          .containsEntry("ec2:DescribeRouteTables", 6L)
+          .doesNotContainKeys(
+              "ec2:DescribeVpcs",
+              "ec2:DescribeSubnets",
+              "ec2:DescribeNatGateways",
+              "ec2:DescribeInternetGateways");
+    });
   }
 
   private Map<String, Long> countCalls() throws Exception {

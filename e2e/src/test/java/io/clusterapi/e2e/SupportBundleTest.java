@@ -146,13 +146,12 @@ class SupportBundleTest {
   @Order(2)
   void thePlanesBundleHasTheRequestIdsOfEachCloudAndNoConditionHas() throws IOException {
     GatheredBundle bundle = gather("");
-    CLOUDS.forEach(
-        (cloud, name) ->
-            assertThat(bundle.yaml("failed-calls.yaml"))
-                .as(cloud)
-                .filteredOn(call -> call.path("cluster").asText().equals("ledger-" + cloud))
-                .map(call -> call.path("requestIDs").path(name).asText())
-                .anyMatch(id -> id.length() > 16));
+    CLOUDS.forEach((cloud, name) ->
+        assertThat(bundle.yaml("failed-calls.yaml"))
+            .as(cloud)
+            .filteredOn(call -> call.path("cluster").asText().equals("ledger-" + cloud))
+            .map(call -> call.path("requestIDs").path(name).asText())
+            .anyMatch(id -> id.length() > 16));
     for (JsonNode call : bundle.yaml("failed-calls.yaml")) {
       for (JsonNode id : call.path("requestIDs")) {
         assertThat(bundle.files().keySet())
@@ -182,10 +181,8 @@ class SupportBundleTest {
         .contains("cannot get resource \"clusters\"");
     assertThat(file).doesNotExist();
     for (String path : List.of("diagnostics", "namespaces/finance/diagnostics/ledger-maas")) {
-      assertThatThrownBy(
-              () ->
-                  ApiClient.of(viewer)
-                      .read("/apis/" + Diagnostics.API_VERSION + "/" + path, "read"))
+      assertThatThrownBy(() ->
+              ApiClient.of(viewer).read("/apis/" + Diagnostics.API_VERSION + "/" + path, "read"))
           .hasMessageContaining("cannot list resource \"diagnostics\"");
     }
   }
@@ -322,9 +319,8 @@ class SupportBundleTest {
   private void awaitText(String apiVersion, String kind, String text) {
     await()
         .atMost(Settings.patience())
-        .untilAsserted(
-            () ->
-                assertThat(stack.api().list(apiVersion, kind, "retail").items().toString())
-                    .contains(text));
+        .untilAsserted(() ->
+            assertThat(stack.api().list(apiVersion, kind, "retail").items().toString())
+                .contains(text));
   }
 }

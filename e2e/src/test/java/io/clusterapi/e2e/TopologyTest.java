@@ -73,8 +73,7 @@ class TopologyTest {
     this.shop = new ClassCluster(stack, cluster);
     String example = Files.readString(Settings.root().resolve("examples/aws-topology.yaml"));
     this.bundle =
-        Bundle.read(
-            example.replace("version: v1.34.6", "version: v1.33.9"), _ -> Optional.empty());
+        Bundle.read(example.replace("version: v1.34.6", "version: v1.33.9"), _ -> Optional.empty());
     this.elsewhere =
         new Bundle(bundle.objects().stream().skip(1).map(ObjectNode::deepCopy).toList());
     elsewhere.objects().forEach(one -> one.withObject("/metadata").put("namespace", "classes"));
@@ -107,11 +106,10 @@ class TopologyTest {
         .atMost(Settings.patience())
         .pollInterval(Duration.ofSeconds(1))
         .during(Duration.ofSeconds(4))
-        .until(
-            () -> {
-              Map<String, String> now = shop.versions();
-              return now.equals(before.getAndSet(now));
-            });
+        .until(() -> {
+          Map<String, String> now = shop.versions();
+          return now.equals(before.getAndSet(now));
+        });
 
     bundle.apply(stack.api(), lines::add);
 
@@ -135,31 +133,29 @@ class TopologyTest {
       String kind = declared.path("kind").asText();
       if (kind.endsWith("Template")) {
         String name = declared.at("/metadata/name").asText();
-        soon(
-            () ->
-                assertThat(
-                        stack
-                            .api()
-                            .get(declared.path("apiVersion").asText(), kind, "default", name)
-                            .orElseThrow()
-                            .at("/metadata/ownerReferences")
-                            .findValuesAsText("kind"))
-                    .as("%s %s", kind, name)
-                    .containsExactly("ClusterClass"));
+        soon(() ->
+            assertThat(
+                    stack
+                        .api()
+                        .get(declared.path("apiVersion").asText(), kind, "default", name)
+                        .orElseThrow()
+                        .at("/metadata/ownerReferences")
+                        .findValuesAsText("kind"))
+                .as("%s %s", kind, name)
+                .containsExactly("ClusterClass"));
       }
     }
     for (String kind : List.of("AWSCluster", "KubeadmControlPlane", "MachineDeployment")) {
       JsonNode before = shop.only(kind).path("metadata");
       patch(kind, "metadata: {ownerReferences: null, finalizers: null}");
-      soon(
-          () -> {
-            assertThat(shop.only(kind).at("/metadata/ownerReferences"))
-                .as(kind)
-                .isEqualTo(before.path("ownerReferences"));
-            assertThat(shop.only(kind).at("/metadata/finalizers"))
-                .as(kind)
-                .isEqualTo(before.path("finalizers"));
-          });
+      soon(() -> {
+        assertThat(shop.only(kind).at("/metadata/ownerReferences"))
+            .as(kind)
+            .isEqualTo(before.path("ownerReferences"));
+        assertThat(shop.only(kind).at("/metadata/finalizers"))
+            .as(kind)
+            .isEqualTo(before.path("finalizers"));
+      });
     }
   }
 
@@ -170,16 +166,15 @@ class TopologyTest {
     ObjectNode settings =
         yaml(
             """
-        metadata: {labels: {node.cluster.x-k8s.io/team: a}, annotations: {note: b}}
-        deletion: {nodeDrainTimeoutSeconds: 77}
-        taints: [{key: team, effect: PreferNoSchedule, propagation: Always}]
-        """);
+            metadata: {labels: {node.cluster.x-k8s.io/team: a}, annotations: {note: b}}
+            deletion: {nodeDrainTimeoutSeconds: 77}
+            taints: [{key: team, effect: PreferNoSchedule, propagation: Always}]
+            """);
     ObjectNode edited =
-        shop.edited(
-            topology -> {
-              topology.withObject("/controlPlane").setAll(settings);
-              workers(topology).put("replicas", 2).setAll(settings);
-            });
+        shop.edited(topology -> {
+          topology.withObject("/controlPlane").setAll(settings);
+          workers(topology).put("replicas", 2).setAll(settings);
+        });
     assertThat(shop.plan(List.of(edited)).out())
         .contains("spec.replicas: 1 -> 2", "to replace: 0.");
 
@@ -194,35 +189,26 @@ class TopologyTest {
             "Machine",
             "AWSMachine",
             "KubeadmConfig")) {
-      soon(
-          () ->
-              assertThat(shop.all(kind))
-                  .isNotEmpty()
-                  .allSatisfy(
-                      one -> {
-                        assertThat(one.at("/metadata/labels").path(LABEL).asText())
-                            .as(kind)
-                            .isEqualTo("a");
-                        assertThat(one.at("/metadata/annotations/note").asText())
-                            .as(kind)
-                            .isEqualTo("b");
-                      }));
+      soon(() ->
+          assertThat(shop.all(kind))
+              .isNotEmpty()
+              .allSatisfy(one -> {
+                assertThat(one.at("/metadata/labels").path(LABEL).asText()).as(kind).isEqualTo("a");
+                assertThat(one.at("/metadata/annotations/note").asText()).as(kind).isEqualTo("b");
+              }));
     }
-    soon(
-        () ->
-            assertThat(cluster.machines())
-                .allMatch(one -> one.at("/spec/deletion/nodeDrainTimeoutSeconds").asInt() == 77));
+    soon(() ->
+        assertThat(cluster.machines())
+            .allMatch(one -> one.at("/spec/deletion/nodeDrainTimeoutSeconds").asInt() == 77));
     try (KubernetesClient client = WorkloadCluster.client(cluster)) {
-      soon(
-          () ->
-              assertThat(client.nodes().list().getItems())
-                  .hasSize(3)
-                  .allSatisfy(
-                      node -> {
-                        assertThat(node.getMetadata().getLabels()).containsEntry(LABEL, "a");
-                        assertThat(node.getSpec().getTaints())
-                            .anyMatch(taint -> taint.getKey().equals("team"));
-                      }));
+      soon(() ->
+          assertThat(client.nodes().list().getItems())
+              .hasSize(3)
+              .allSatisfy(node -> {
+                assertThat(node.getMetadata().getLabels()).containsEntry(LABEL, "a");
+                assertThat(node.getSpec().getTaints())
+                    .anyMatch(taint -> taint.getKey().equals("team"));
+              }));
     }
     assertThat(shop.only("MachineDeployment").at("/spec/selector/matchLabels")).hasSize(3);
     assertThat(shop.machineNames()).containsAll(machines);
@@ -234,30 +220,27 @@ class TopologyTest {
     patch(
         "MachineDeployment",
         "spec: {deletion: {order: Oldest}, template: {spec: {deletion: {nodeDrainTimeoutSeconds: 1}}}}");
-    soon(
-        () ->
-            assertThat(
-                    shop.only("MachineDeployment")
-                        .at("/spec/template/spec/deletion/nodeDrainTimeoutSeconds")
-                        .asInt())
-                .isEqualTo(77));
+    soon(() ->
+        assertThat(
+                shop.only("MachineDeployment")
+                    .at("/spec/template/spec/deletion/nodeDrainTimeoutSeconds")
+                    .asInt())
+            .isEqualTo(77));
     JsonNode check = shop.only("MachineHealthCheck").path("metadata");
     stack
         .api()
         .delete(TestCluster.CORE, "MachineHealthCheck", "default", check.path("name").asText());
-    soon(
-        () ->
-            assertThat(shop.all("MachineHealthCheck"))
-                .anyMatch(one -> !one.at("/metadata/uid").equals(check.path("uid"))));
+    soon(() ->
+        assertThat(shop.all("MachineHealthCheck"))
+            .anyMatch(one -> !one.at("/metadata/uid").equals(check.path("uid"))));
 
-    shop.edit(
-        topology -> {
-          workers(topology).remove("replicas");
-          workers(topology)
-              .withObject("/metadata/annotations")
-              .put("cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size", "1")
-              .put("cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size", "5");
-        });
+    shop.edit(topology -> {
+      workers(topology).remove("replicas");
+      workers(topology)
+          .withObject("/metadata/annotations")
+          .put("cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size", "1")
+          .put("cluster.x-k8s.io/cluster-api-autoscaler-node-group-max-size", "5");
+    });
     shop.awaitSettled(1, 2);
     patch("MachineDeployment", "spec: {replicas: 1}");
 
@@ -270,11 +253,10 @@ class TopologyTest {
   @Order(5)
   void theControlPlaneGoesThroughEachMinorVersionAndThenTheWorkersSkipOne()
       throws InterruptedException {
-    shop.edit(
-        topology ->
-            topology
-                .withArray("/workers/machineDeployments")
-                .add(yaml("{class: worker, name: md-1, replicas: 1}")));
+    shop.edit(topology ->
+        topology
+            .withArray("/workers/machineDeployments")
+            .add(yaml("{class: worker, name: md-1, replicas: 1}")));
     shop.awaitSettled(1, 2);
     List<String> old = shop.machineNames();
     ObjectNode edited = shop.edited(topology -> topology.put("version", "v1.35.3"));
@@ -306,17 +288,15 @@ class TopologyTest {
     shop.edit(topology -> topology.withArray("/workers/machineDeployments").remove(1));
     shop.awaitSettled(1, 1);
     try (KubernetesClient client = WorkloadCluster.client(cluster)) {
-      soon(
-          () -> {
-            assertThat(client.nodes().list().getItems())
-                .hasSize(2)
-                .allMatch(
-                    node -> node.getStatus().getNodeInfo().getKubeletVersion().equals("v1.35.3"));
-            var proxy =
-                client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get();
-            assertThat(proxy.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage())
-                .endsWith("v1.35.3");
-          });
+      soon(() -> {
+        assertThat(client.nodes().list().getItems())
+            .hasSize(2)
+            .allMatch(node -> node.getStatus().getNodeInfo().getKubeletVersion().equals("v1.35.3"));
+        var proxy =
+            client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get();
+        assertThat(proxy.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage())
+            .endsWith("v1.35.3");
+      });
     }
     Invariants.etcdAlwaysHadItsQuorum(stack.ledger().history("shop"));
   }
@@ -330,10 +310,9 @@ class TopologyTest {
 
     replacesAsPlanned(
         1,
-        shop.edited(
-            topology ->
-                workers(topology)
-                    .set("variables", yaml("overrides: [{name: machineType, value: m5.xlarge}]"))));
+        shop.edited(topology ->
+            workers(topology)
+                .set("variables", yaml("overrides: [{name: machineType, value: m5.xlarge}]"))));
 
     soon(() -> assertThat(shop.all("AWSMachineTemplate")).as("without the old one").hasSize(2));
     String explained =
@@ -355,10 +334,9 @@ class TopologyTest {
   void itIsRebasedToAnotherNamespaceAndFollowsThatClass() throws InterruptedException {
     elsewhere.apply(stack.api(), _ -> {});
     shop.edit(topology -> topology.withObject("/classRef").put("namespace", "classes"));
-    soon(
-        () ->
-            assertThat(cluster.cluster().orElseThrow().at("/status/conditions").toString())
-                .contains("allowed-namespaces does not list namespace default"));
+    soon(() ->
+        assertThat(cluster.cluster().orElseThrow().at("/status/conditions").toString())
+            .contains("allowed-namespaces does not list namespace default"));
     elsewhere
         .objects()
         .getFirst()
@@ -374,15 +352,15 @@ class TopologyTest {
         .add(
             yaml(
                 """
-        name: greeting
-        definitions:
-        - selector:
-            apiVersion: controlplane.cluster.x-k8s.io/v1beta2
-            kind: KubeadmControlPlaneTemplate
-            matchResources: {controlPlane: true}
-          jsonPatches:
-          - {op: add, path: /spec/template/spec/kubeadmConfigSpec/preKubeadmCommands, value: [echo hush]}
-        """));
+                name: greeting
+                definitions:
+                - selector:
+                    apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+                    kind: KubeadmControlPlaneTemplate
+                    matchResources: {controlPlane: true}
+                  jsonPatches:
+                  - {op: add, path: /spec/template/spec/kubeadmConfigSpec/preKubeadmCommands, value: [echo hush]}
+                """));
     replacesAsPlanned(1, clusterClass);
     ObjectNode bootstrap = elsewhere.objects().getLast();
     bootstrap.withArray("/spec/template/spec/preKubeadmCommands").add("echo hush");
@@ -410,11 +388,10 @@ class TopologyTest {
     String after = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.SECONDS).toString();
     replacesAsPlanned(
         2,
-        shop.edited(
-            topology -> {
-              topology.withObject("/controlPlane/rollout").put("after", after);
-              workers(topology).withObject("/rollout").put("after", after);
-            }));
+        shop.edited(topology -> {
+          topology.withObject("/controlPlane/rollout").put("after", after);
+          workers(topology).withObject("/rollout").put("after", after);
+        }));
   }
 
   @Test
@@ -492,12 +469,11 @@ class TopologyTest {
     stack.api().applyOnServer(manifest);
     stack.api().apply(after);
     soon(() -> assertThat(topology.get()).contains("diskGiB"));
-    subject.edit(
-        next ->
-            next.withArray("/variables")
-                .valueStream()
-                .filter(variable -> variable.path("name").asText().equals("machineType"))
-                .forEach(variable -> ((ObjectNode) variable).put("value", "m5.xlarge")));
+    subject.edit(next ->
+        next.withArray("/variables")
+            .valueStream()
+            .filter(variable -> variable.path("name").asText().equals("machineType"))
+            .forEach(variable -> ((ObjectNode) variable).put("value", "m5.xlarge")));
     stack.api().apply(before);
     ObjectNode scaled = subject.edited(next -> workers(next).put("replicas", 0));
     scaled.withObject("/spec/topology").retain("workers");
@@ -509,12 +485,11 @@ class TopologyTest {
   }
 
   private static void awaitTopology(TestCluster of, String reason) {
-    soon(
-        () ->
-            assertThat(
-                    Conditions.reason(
-                        Conditions.read(of.cluster().orElseThrow()), "TopologyReconciled"))
-                .isEqualTo(reason));
+    soon(() ->
+        assertThat(
+                Conditions.reason(
+                    Conditions.read(of.cluster().orElseThrow()), "TopologyReconciled"))
+            .isEqualTo(reason));
   }
 
   /** Plans a manifest and applies it: the Machines that the plan names go, and no others. */

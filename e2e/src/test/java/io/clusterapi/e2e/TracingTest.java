@@ -70,14 +70,12 @@ class TracingTest {
       String commands = "capi.provisioning.aws.commands.v1";
       await()
           .atMost(Settings.patience())
-          .untilAsserted(
-              () ->
-                  assertThat(listPaths())
-                      .anySatisfy(
-                          path ->
-                              assertThat(path)
-                                  .startsWith("PATCH machinedeployments")
-                                  .endsWith("send " + commands, "receive " + commands)));
+          .untilAsserted(() ->
+              assertThat(listPaths())
+                  .anySatisfy(path ->
+                      assertThat(path)
+                          .startsWith("PATCH machinedeployments")
+                          .endsWith("send " + commands, "receive " + commands)));
       String key = cluster.secret("traced-ca", "tls.key").orElseThrow().lines().toList().get(1);
       assertThat(spans.values())
           .extracting(Span::text)

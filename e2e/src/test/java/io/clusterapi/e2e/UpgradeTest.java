@@ -40,32 +40,32 @@ import org.junit.jupiter.api.Timeout;
 class UpgradeTest {
   private static final String SHOP =
       """
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: {name: shop, namespace: default}
-    spec:
-      replicas: 2
-      selector: {matchLabels: {app: shop}}
-      template:
-        metadata: {labels: {app: shop}}
-        spec:
-          containers:
-          - name: shop
-            image: shop
-            args: [$(POD_IP)]
-            env: [{name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]
-            readinessProbe: {httpGet: {port: 8080}, periodSeconds: 1, timeoutSeconds: 5}
-    ---
-    apiVersion: policy/v1
-    kind: PodDisruptionBudget
-    metadata: {name: shop, namespace: default}
-    spec: {minAvailable: 1, selector: {matchLabels: {app: shop}}}
-    ---
-    apiVersion: v1
-    kind: Service
-    metadata: {name: shop, namespace: default}
-    spec: {selector: {app: shop}, ports: [{port: 8080, targetPort: 8080}]}
-    """;
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: shop, namespace: default}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: shop}}
+        template:
+          metadata: {labels: {app: shop}}
+          spec:
+            containers:
+            - name: shop
+              image: shop
+              args: [$(POD_IP)]
+              env: [{name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]
+              readinessProbe: {httpGet: {port: 8080}, periodSeconds: 1, timeoutSeconds: 5}
+      ---
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: shop, namespace: default}
+      spec: {minAvailable: 1, selector: {matchLabels: {app: shop}}}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: shop, namespace: default}
+      spec: {selector: {app: shop}, ports: [{port: 8080, targetPort: 8080}]}
+      """;
 
   private static Stack stack;
 
@@ -181,10 +181,9 @@ class UpgradeTest {
   private static boolean runs(List<ObjectNode> machines, int number, String version) {
     return machines.size() == number
         && machines.stream()
-            .allMatch(
-                machine ->
-                    machine.at("/status/nodeInfo/kubeletVersion").asText().equals(version)
-                        && !machine.path("metadata").has("deletionTimestamp"));
+            .allMatch(machine ->
+                machine.at("/status/nodeInfo/kubeletVersion").asText().equals(version)
+                    && !machine.path("metadata").has("deletionTimestamp"));
   }
 
   private static String coreDns(KubernetesClient client) {

@@ -232,9 +232,8 @@ class UpstreamFlavorsTest {
 
   private List<ObjectNode> workerGroups(TestCluster cluster) {
     return Stream.of("MachineDeployment", "MachinePool")
-        .flatMap(
-            kind ->
-                stack.api().list(TestCluster.CORE, kind, cluster.namespace(), "").items().stream())
+        .flatMap(kind ->
+            stack.api().list(TestCluster.CORE, kind, cluster.namespace(), "").items().stream())
         .toList();
   }
 
@@ -248,9 +247,8 @@ class UpstreamFlavorsTest {
   private void addWorker(TestCluster cluster) throws InterruptedException {
     List<ObjectNode> groups =
         workerGroups(cluster).stream()
-            .filter(
-                group ->
-                    !group.at("/metadata/annotations").has("cluster.x-k8s.io/replicas-managed-by"))
+            .filter(group ->
+                !group.at("/metadata/annotations").has("cluster.x-k8s.io/replicas-managed-by"))
             .toList();
     if (groups.isEmpty()) {
       return;
@@ -259,11 +257,10 @@ class UpstreamFlavorsTest {
     int wanted = ClusterProgress.of(object).workers() + 1;
     if (object.path("spec").has("topology")) {
       new ClassCluster(stack, cluster)
-          .edit(
-              topology -> {
-                ObjectNode group = (ObjectNode) topology.get("workers").findParent("class");
-                group.put("replicas", group.path("replicas").asInt() + 1);
-              });
+          .edit(topology -> {
+            ObjectNode group = (ObjectNode) topology.get("workers").findParent("class");
+            group.put("replicas", group.path("replicas").asInt() + 1);
+          });
     } else {
       ObjectNode group = groups.getFirst();
       cluster.scale(

@@ -85,12 +85,11 @@ class UpstreamManifestTest {
     List<ObjectNode> machines = cluster.machines();
     assertThat(machines).hasSize(5);
     assertThat(machines)
-        .allSatisfy(
-            machine -> {
-              assertThat(machine.at("/status/phase").asText()).isEqualTo("Running");
-              assertThat(machine.at("/status/nodeRef/name").asText()).isNotEmpty();
-              assertThat(machine.at("/spec/providerID").asText()).startsWith("aws:///");
-            });
+        .allSatisfy(machine -> {
+          assertThat(machine.at("/status/phase").asText()).isEqualTo("Running");
+          assertThat(machine.at("/status/nodeRef/name").asText()).isNotEmpty();
+          assertThat(machine.at("/spec/providerID").asText()).startsWith("aws:///");
+        });
     assertThat(machines)
         .extracting(machine -> machine.at("/spec/providerID").asText())
         .doesNotHaveDuplicates();
@@ -107,15 +106,12 @@ class UpstreamManifestTest {
                   .map(machine -> machine.at("/status/nodeRef/name").asText())
                   .toList());
       assertThat(nodes)
-          .allSatisfy(
-              node -> {
-                assertThat(node.getSpec().getProviderID()).startsWith("aws:///");
-                assertThat(node.getStatus().getConditions())
-                    .anyMatch(
-                        condition ->
-                            condition.getType().equals("Ready")
-                                && condition.getStatus().equals("True"));
-              });
+          .allSatisfy(node -> {
+            assertThat(node.getSpec().getProviderID()).startsWith("aws:///");
+            assertThat(node.getStatus().getConditions())
+                .anyMatch(condition ->
+                    condition.getType().equals("Ready") && condition.getStatus().equals("True"));
+          });
     }
   }
 
@@ -154,11 +150,10 @@ class UpstreamManifestTest {
             .orElseThrow();
     assertThat(binding.at("/spec/bindings"))
         .isNotEmpty()
-        .allSatisfy(
-            set ->
-                assertThat(set.path("resources"))
-                    .isNotEmpty()
-                    .allMatch(resource -> resource.path("applied").asBoolean()));
+        .allSatisfy(set ->
+            assertThat(set.path("resources"))
+                .isNotEmpty()
+                .allMatch(resource -> resource.path("applied").asBoolean()));
   }
 
   @Test

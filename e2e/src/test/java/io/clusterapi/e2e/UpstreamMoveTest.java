@@ -168,25 +168,21 @@ class UpstreamMoveTest {
         .atMost(Settings.patience())
         .pollInterval(Duration.ofMillis(500))
         .during(Duration.ofSeconds(3))
-        .untilAsserted(
-            () ->
-                assertThat(
-                        StoredRows.inEachSchema(
-                            stack.local(),
-                            "select id from %1$s.operation where namespace = '"
-                                + NAMESPACE
-                                + "' and '%1$s' like 'provider%%'"))
-                    .isEmpty());
+        .untilAsserted(() ->
+            assertThat(
+                    StoredRows.inEachSchema(
+                        stack.local(),
+                        "select id from %1$s.operation where namespace = '"
+                            + NAMESPACE
+                            + "' and '%1$s' like 'provider%%'"))
+                .isEmpty());
   }
 
   private List<String> machines() {
     return clusters.stream()
         .flatMap(cluster -> cluster.machines().stream())
-        .map(
-            machine ->
-                machine.at("/metadata/name").asText()
-                    + " "
-                    + machine.at("/spec/providerID").asText())
+        .map(machine ->
+            machine.at("/metadata/name").asText() + " " + machine.at("/spec/providerID").asText())
         .toList();
   }
 

@@ -54,14 +54,12 @@ class WorkerBudgetTest {
     Map<String, Long> large = countOneMoreWorker(LARGE);
 
     System.out.printf("one more worker at %d: %s%nat %d: %s%n", SMALL, small, LARGE, large);
-    assertSoftly(
-        softly ->
-            small.forEach(
-                (what, count) ->
-                    softly
-                        .assertThat(large.get(what))
-                        .as("%s at %d workers, against %d at %d", what, LARGE, count, SMALL)
-                        .isBetween(1L, MOST_GROWTH * count)));
+    assertSoftly(softly ->
+        small.forEach((what, count) ->
+            softly
+                .assertThat(large.get(what))
+                .as("%s at %d workers, against %d at %d", what, LARGE, count, SMALL)
+                .isBetween(1L, MOST_GROWTH * count)));
   }
 
   private Map<String, Long> countOneMoreWorker(int workers) throws Exception {

@@ -182,13 +182,12 @@ class WorkersTest {
         .v1()
         .volumeAttachments()
         .withName("disk")
-        .editStatus(
-            disk ->
-                new VolumeAttachmentBuilder(disk)
-                    .withNewStatus()
-                    .withAttached(true)
-                    .endStatus()
-                    .build());
+        .editStatus(disk ->
+            new VolumeAttachmentBuilder(disk)
+                .withNewStatus()
+                .withAttached(true)
+                .endStatus()
+                .build());
 
     stack.api().delete(TestCluster.CORE, "Machine", cluster.namespace(), leaving);
     awaitDeleting(leaving, "DrainingNode", "Pod default/first: deletionTimestamp set");
@@ -354,19 +353,18 @@ class WorkersTest {
     workload
         .nodes()
         .withName(machine(machine).at("/status/nodeRef/name").asText())
-        .editStatus(
-            node -> {
-              node.getStatus().getConditions().removeIf(one -> one.getType().equals(BAD));
-              node.getStatus()
-                  .getConditions()
-                  .add(
-                      new NodeConditionBuilder()
-                          .withType(BAD)
-                          .withStatus(status)
-                          .withLastTransitionTime(Instant.now().toString())
-                          .build());
-              return node;
-            });
+        .editStatus(node -> {
+          node.getStatus().getConditions().removeIf(one -> one.getType().equals(BAD));
+          node.getStatus()
+              .getConditions()
+              .add(
+                  new NodeConditionBuilder()
+                      .withType(BAD)
+                      .withStatus(status)
+                      .withLastTransitionTime(Instant.now().toString())
+                      .build());
+          return node;
+        });
   }
 
   /** A Pod that leaves only when the test lets it. */
@@ -403,13 +401,8 @@ class WorkersTest {
           .pods()
           .inNamespace("default")
           .withName(pod)
-          .edit(
-              found ->
-                  new PodBuilder(found)
-                      .editMetadata()
-                      .withFinalizers(List.of())
-                      .endMetadata()
-                      .build());
+          .edit(found ->
+              new PodBuilder(found).editMetadata().withFinalizers(List.of()).endMetadata().build());
     }
   }
 }

@@ -167,11 +167,10 @@ class YoungerHostsTest {
         "both rollouts at their hooks",
         () ->
             halfway.machines().stream()
-                .allMatch(
-                    one ->
-                        one.path("status").has("nodeRef")
-                            && stops.contains(name(one))
-                                == one.path("metadata").has("deletionTimestamp")));
+                .allMatch(one ->
+                    one.path("status").has("nodeRef")
+                        && stops.contains(name(one))
+                            == one.path("metadata").has("deletionTimestamp")));
   }
 
   private void restoreUntilKilled() throws Exception {
@@ -215,10 +214,8 @@ class YoungerHostsTest {
           return machines.size() == 5
               && machines.stream()
                   .map(Conditions::read)
-                  .allMatch(
-                      all ->
-                          Conditions.isTrue(all, "Available")
-                              && Conditions.isTrue(all, "UpToDate"));
+                  .allMatch(all ->
+                      Conditions.isTrue(all, "Available") && Conditions.isTrue(all, "UpToDate"));
         });
     cluster.awaitReady(3, 2);
     assertThat(plane.ledger().history(name))

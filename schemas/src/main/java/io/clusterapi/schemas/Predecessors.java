@@ -37,12 +37,11 @@ public final class Predecessors {
       throws InterruptedException {
     List<KafkaFuture<Void>> removals =
         findExisting(admin, groups).stream()
-            .map(
-                group ->
-                    admin
-                        .removeMembersFromConsumerGroup(
-                            group, new RemoveMembersFromConsumerGroupOptions())
-                        .all())
+            .map(group ->
+                admin
+                    .removeMembersFromConsumerGroup(
+                        group, new RemoveMembersFromConsumerGroupOptions())
+                    .all())
             .toList();
     for (KafkaFuture<Void> removal : removals) {
       try {

@@ -154,11 +154,10 @@ public final class TopicCreation {
       KafkaPrefix prefix, ToIntFunction<String> partitions, short replication) {
     List<NewTopic> topics = new ArrayList<>();
     settingsByTopic()
-        .forEach(
-            (name, settings) -> {
-              int count = name.equals(Topics.SCHEMAS) ? 1 : partitions.applyAsInt(name);
-              topics.add(new NewTopic(prefix.add(name), count, replication).configs(settings));
-            });
+        .forEach((name, settings) -> {
+          int count = name.equals(Topics.SCHEMAS) ? 1 : partitions.applyAsInt(name);
+          topics.add(new NewTopic(prefix.add(name), count, replication).configs(settings));
+        });
     return topics;
   }
 

@@ -184,16 +184,15 @@ class EventCodecTest {
     GenericData.Record meta = new GenericData.Record(schema);
     schema
         .getFields()
-        .forEach(
-            field -> {
-              if (field.hasDefaultValue()) {
-                meta.put(field.pos(), GenericData.get().getDefaultValue(field));
-              } else if (field.schema().getType() == Schema.Type.LONG) {
-                meta.put(field.pos(), 7L);
-              } else {
-                meta.put(field.pos(), "c1");
-              }
-            });
+        .forEach(field -> {
+          if (field.hasDefaultValue()) {
+            meta.put(field.pos(), GenericData.get().getDefaultValue(field));
+          } else if (field.schema().getType() == Schema.Type.LONG) {
+            meta.put(field.pos(), 7L);
+          } else {
+            meta.put(field.pos(), "c1");
+          }
+        });
     return meta;
   }
 

@@ -44,36 +44,29 @@ class EvolutionTest {
   Stream<DynamicTest> everyReleaseReadsWhatEveryOtherWrites() {
     System.out.println("schema evolution: -Dcapi.seed=" + SEED);
     return Topics.recordClasses()
-        .flatMap(
-            type -> {
-              Map<String, Schema> releases = releases(type);
-              return releases.entrySet().stream()
-                  .flatMap(
-                      writer ->
-                          releases.entrySet().stream()
-                              .map(
-                                  reader ->
-                                      DynamicTest.dynamicTest(
-                                          "%s: %s reads %s"
-                                              .formatted(
-                                                  type.getSimpleName(),
-                                                  reader.getKey(),
-                                                  writer.getKey()),
-                                          () -> reads(reader.getValue(), writer.getValue()))));
-            });
+        .flatMap(type -> {
+          Map<String, Schema> releases = releases(type);
+          return releases.entrySet().stream()
+              .flatMap(writer ->
+                  releases.entrySet().stream()
+                      .map(reader ->
+                          DynamicTest.dynamicTest(
+                              "%s: %s reads %s"
+                                  .formatted(
+                                      type.getSimpleName(), reader.getKey(), writer.getKey()),
+                              () -> reads(reader.getValue(), writer.getValue()))));
+        });
   }
 
   @TestFactory
   Stream<DynamicTest> todaysCodecReadsWhatItsNeighboursWrite() {
     return Topics.recordClasses()
-        .flatMap(
-            type ->
-                releases(type).values().stream()
-                    .map(
-                        writer ->
-                            DynamicTest.dynamicTest(
-                                type.getSimpleName() + " of " + fingerprint(writer),
-                                () -> decodes(type, writer))));
+        .flatMap(type ->
+            releases(type).values().stream()
+                .map(writer ->
+                    DynamicTest.dynamicTest(
+                        type.getSimpleName() + " of " + fingerprint(writer),
+                        () -> decodes(type, writer))));
   }
 
   @Test
@@ -155,9 +148,8 @@ class EvolutionTest {
       Map<String, Object> other = new LinkedHashMap<>();
       ((Map<?, ?>) read).forEach((key, value) -> other.put(key.toString(), value));
       assertThat(other).as(where).hasSameSizeAs(map);
-      map.forEach(
-          (key, value) ->
-              assertSame(where, value, other.get(key.toString()), of(schema).getValueType()));
+      map.forEach((key, value) ->
+          assertSame(where, value, other.get(key.toString()), of(schema).getValueType()));
     } else if (written instanceof CharSequence text) {
       assertThat(read.toString()).as(where).isEqualTo(text.toString());
     } else {

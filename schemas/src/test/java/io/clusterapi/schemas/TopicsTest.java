@@ -43,11 +43,10 @@ class TopicsTest {
         .filter(topic -> topic.kind() == Topic.Kind.COMMAND)
         .flatMap(topic -> topic.records().stream())
         .map(ReleasedSchemas::schemaOf)
-        .forEach(
-            schema -> {
-              assertThat(schema.getField("id")).as("id of %s", schema.getName()).isNotNull();
-              assertThat(schema.getField("act")).as("act of %s", schema.getName()).isNotNull();
-            });
+        .forEach(schema -> {
+          assertThat(schema.getField("id")).as("id of %s", schema.getName()).isNotNull();
+          assertThat(schema.getField("act")).as("act of %s", schema.getName()).isNotNull();
+        });
   }
 
   @Test
@@ -55,9 +54,8 @@ class TopicsTest {
     Topics.recordClasses()
         .filter(TopicsTest::isState)
         .map(ReleasedSchemas::schemaOf)
-        .forEach(
-            schema ->
-                assertThat(schema.getField("acts")).as("acts of %s", schema.getName()).isNotNull());
+        .forEach(schema ->
+            assertThat(schema.getField("acts")).as("acts of %s", schema.getName()).isNotNull());
   }
 
   @Test

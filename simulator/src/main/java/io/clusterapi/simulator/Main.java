@@ -58,9 +58,7 @@ public final class Main {
       boolean ownerOnly = Boolean.getBoolean(OWNER_ONLY);
       simulator =
           Simulator.start(
-              settings,
-              Main::kubernetes,
-              ownerOnly ? PeerUsers.ownerAndRoot() : _ -> true);
+              settings, Main::kubernetes, ownerOnly ? PeerUsers.ownerAndRoot() : _ -> true);
     } catch (IllegalArgumentException | IllegalStateException e) {
       System.err.println(e.getMessage());
       System.exit(1);

@@ -53,11 +53,10 @@ class BootToNodeTest {
       byte[] userData = gzip(cloudConfig(cluster.balancer.dnsName()));
       id =
           cluster
-              .run(
-                  r ->
-                      r.userData(Base64.getEncoder().encodeToString(userData))
-                          .iamInstanceProfile(
-                              p -> p.name("control-plane.cluster-api-provider-aws.sigs.k8s.io")))
+              .run(r ->
+                  r.userData(Base64.getEncoder().encodeToString(userData))
+                      .iamInstanceProfile(
+                          p -> p.name("control-plane.cluster-api-provider-aws.sigs.k8s.io")))
               .instances()
               .getFirst()
               .instanceId();
@@ -66,10 +65,9 @@ class BootToNodeTest {
       String group = cluster.targetGroup.targetGroupArn();
       aws.balancing.registerTargets(r -> r.targetGroupArn(group).targets(t -> t.id(instance)));
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(simulator.machines().consoleLog(instance).orElse(""))
-                      .contains("cloud-init: finished"));
+          .untilAsserted(() ->
+              assertThat(simulator.machines().consoleLog(instance).orElse(""))
+                  .contains("cloud-init: finished"));
       assertThat(simulator.machines().consoleLog(id).orElseThrow())
           .doesNotContain("ERROR")
           .contains("initialized successfully");
@@ -93,10 +91,9 @@ class BootToNodeTest {
           .untilAsserted(() -> assertThat(nodes(kubeconfig)).containsExactly(hostname));
       aws.ec2.terminateInstances(r -> r.instanceIds(instance));
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(again.ledger().live())
-                      .noneMatch(entry -> entry.type().matches("instance|etcd-member")));
+          .untilAsserted(() ->
+              assertThat(again.ledger().live())
+                  .noneMatch(entry -> entry.type().matches("instance|etcd-member")));
     }
   }
 

@@ -153,15 +153,13 @@ public final class ClusterBatch implements AutoCloseable {
             .bundle(List.of(values(address)));
     shape
         .encryptionAlgorithm()
-        .ifPresent(
-            algorithm ->
-                bundle.objects().stream()
-                    .filter(each -> each.path("kind").asText().equals("KubeadmControlPlane"))
-                    .forEach(
-                        each ->
-                            ((ObjectNode) each.path("spec").path("kubeadmConfigSpec"))
-                                .withObjectProperty("clusterConfiguration")
-                                .put("encryptionAlgorithm", algorithm)));
+        .ifPresent(algorithm ->
+            bundle.objects().stream()
+                .filter(each -> each.path("kind").asText().equals("KubeadmControlPlane"))
+                .forEach(each ->
+                    ((ObjectNode) each.path("spec").path("kubeadmConfigSpec"))
+                        .withObjectProperty("clusterConfiguration")
+                        .put("encryptionAlgorithm", algorithm)));
     return bundle;
   }
 
@@ -203,14 +201,13 @@ public final class ClusterBatch implements AutoCloseable {
   public Creation create(Duration patience) {
     double began = now();
     long deadline = System.nanoTime() + patience.toNanos();
-    withWriters(
-        number -> {
-          bundles.get(number).apply(api, _ -> {});
-          appliedAt[number] = now();
-          if (shape.waiting()) {
-            await(ready.get(number), deadline, name(number), "ready");
-          }
-        });
+    withWriters(number -> {
+      bundles.get(number).apply(api, _ -> {});
+      appliedAt[number] = now();
+      if (shape.waiting()) {
+        await(ready.get(number), deadline, name(number), "ready");
+      }
+    });
     for (int i = 0; i < shape.count(); i++) {
       await(ready.get(i), deadline, name(i), "ready");
     }
@@ -250,14 +247,11 @@ public final class ClusterBatch implements AutoCloseable {
       List<Future<?>> all = new ArrayList<>();
       for (int writer = 0; writer < shape.writers(); writer++) {
         all.add(
-            writers.submit(
-                () -> {
-                  for (int i = next.getAndIncrement();
-                      i < shape.count();
-                      i = next.getAndIncrement()) {
-                    work.accept(i);
-                  }
-                }));
+            writers.submit(() -> {
+              for (int i = next.getAndIncrement(); i < shape.count(); i = next.getAndIncrement()) {
+                work.accept(i);
+              }
+            }));
       }
       for (Future<?> each : all) {
         each.get();

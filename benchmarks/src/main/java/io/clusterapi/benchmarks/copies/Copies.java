@@ -66,11 +66,10 @@ public final class Copies {
                 .mapToObj(identity::copy)
                 .toList();
         FutureTask<Boolean> writing =
-            new FutureTask<>(
-                () -> {
-                  files.write(copies);
-                  return true;
-                });
+            new FutureTask<>(() -> {
+              files.write(copies);
+              return true;
+            });
         ForkJoinPool.commonPool().execute(writing);
         rows.insert(copies);
         writing.get();

@@ -91,7 +91,8 @@ final class DatabaseRows {
       rewritten.put(copy, rewrite(copy));
     }
     for (var table : rowsByTable.entrySet()) {
-      String values = String.join(",", Collections.nCopies(table.getValue().getFirst().size(), "?"));
+      String values =
+          String.join(",", Collections.nCopies(table.getValue().getFirst().size(), "?"));
       try (PreparedStatement insert =
           database.prepareStatement(
               "insert into %s values (%s)".formatted(table.getKey(), values))) {
@@ -143,10 +144,8 @@ final class DatabaseRows {
         Digests.ofNodeWrite(parse(copy.rename(machine)), nodeUid));
     Stream.concat(objects("Machine."), objects("KubeadmControlPlane."))
         .map(row -> (String) row.get("memory"))
-        .forEach(
-            memory ->
-                texts.put(
-                    memory, new Stencil(copy.rename(memory), digests.keySet()).fill(digests)));
+        .forEach(memory ->
+            texts.put(memory, new Stencil(copy.rename(memory), digests.keySet()).fill(digests)));
     return texts;
   }
 

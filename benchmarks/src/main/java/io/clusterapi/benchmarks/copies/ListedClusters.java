@@ -22,7 +22,8 @@ public final class ListedClusters implements AutoCloseable {
       from cluster_svc.resource original,
         (select gen_random_uuid()::text as uid, 'listed-' || i as name from generate_series(1, ?) i) copy
       where original.kind = 'Cluster.cluster.x-k8s.io' and original.namespace = ? and original.name = ?
-        and original.object::jsonb @> '{"status": {"conditions": [{"type": "Available", "status": "True"}]}}'""";
+        and original.object::jsonb @> '{"status": {"conditions": [{"type": "Available", "status": "True"}]}}'\
+      """;
 
   private final BenchStack stack;
   private final String namespace;

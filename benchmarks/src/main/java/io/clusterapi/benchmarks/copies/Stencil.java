@@ -29,15 +29,13 @@ final class Stencil {
       return text;
     }
     char[] filled = text.toCharArray();
-    places.forEach(
-        (at, word) -> {
-          String replacement = replacements.get(word);
-          if (replacement.length() != word.length()) {
-            throw new IllegalArgumentException(
-                "%s is not as long as %s.".formatted(replacement, word));
-          }
-          replacement.getChars(0, word.length(), filled, at);
-        });
+    places.forEach((at, word) -> {
+      String replacement = replacements.get(word);
+      if (replacement.length() != word.length()) {
+        throw new IllegalArgumentException("%s is not as long as %s.".formatted(replacement, word));
+      }
+      replacement.getChars(0, word.length(), filled, at);
+    });
     return new String(filled);
   }
 }

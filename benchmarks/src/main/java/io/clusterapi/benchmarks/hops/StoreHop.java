@@ -75,12 +75,12 @@ public class StoreHop {
 
     private static String transition(String change, long expected) {
       return """
-          {"resources":[{"change":"%s","uid":"u1","kind":"Machine","ns":"default","name":"m1","cluster":"c1",
-             "expect":%d,"object":"%s","memory":"{}","notes":"[]","aspects":1}],
-           "records":[{"change":"PUBLISHED","topic":"capi.machine.observed.v1","ns":"default","cluster":"c1",
-             "kind":"Machine","name":"m1","payload":"%s"}],
-           "commands":[],"memories":[],"inbox":[],"begin":[],"end":[]}
-          """
+      {"resources":[{"change":"%s","uid":"u1","kind":"Machine","ns":"default","name":"m1","cluster":"c1",
+         "expect":%d,"object":"%s","memory":"{}","notes":"[]","aspects":1}],
+       "records":[{"change":"PUBLISHED","topic":"capi.machine.observed.v1","ns":"default","cluster":"c1",
+         "kind":"Machine","name":"m1","payload":"%s"}],
+       "commands":[],"memories":[],"inbox":[],"begin":[],"end":[]}
+      """
           .formatted(
               change,
               expected,

@@ -194,8 +194,8 @@ public final class WatchLoad {
 
   private String map(int change) {
     return """
-        {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s","namespace":"%s"},"data":{"change":"%d"}}
-        """
+    {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s","namespace":"%s"},"data":{"change":"%d"}}
+    """
         .formatted(name, NAMESPACE, change);
   }
 }

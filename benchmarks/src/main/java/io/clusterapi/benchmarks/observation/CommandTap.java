@@ -65,15 +65,14 @@ public final class CommandTap implements AutoCloseable {
       while (!ended.get()) {
         consumer
             .poll(POLL)
-            .forEach(
-                record -> {
-                  Header type = record.headers().lastHeader("ce_type");
-                  commands.add(
-                      new Command(
-                          record.key(),
-                          type == null ? "" : new String(type.value(), StandardCharsets.UTF_8),
-                          record.timestamp()));
-                });
+            .forEach(record -> {
+              Header type = record.headers().lastHeader("ce_type");
+              commands.add(
+                  new Command(
+                      record.key(),
+                      type == null ? "" : new String(type.value(), StandardCharsets.UTF_8),
+                      record.timestamp()));
+            });
       }
     } finally {
       listening.countDown();

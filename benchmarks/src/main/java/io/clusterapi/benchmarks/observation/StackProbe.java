@@ -184,22 +184,18 @@ public final class StackProbe implements AutoCloseable {
       topics.removeIf(topic -> !topic.startsWith("capi."));
       Map<String, TopicDescription> described = broker.describeTopics(topics).allTopicNames().get();
       Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
-      described.forEach(
-          (topic, description) ->
-              description
-                  .partitions()
-                  .forEach(
-                      each ->
-                          latest.put(
-                              new TopicPartition(topic, each.partition()), OffsetSpec.latest())));
+      described.forEach((topic, description) ->
+          description
+              .partitions()
+              .forEach(each ->
+                  latest.put(new TopicPartition(topic, each.partition()), OffsetSpec.latest())));
       Map<String, Double> records = new TreeMap<>();
       broker
           .listOffsets(latest)
           .all()
           .get()
-          .forEach(
-              (partition, offset) ->
-                  records.merge(partition.topic(), (double) offset.offset(), Double::sum));
+          .forEach((partition, offset) ->
+              records.merge(partition.topic(), (double) offset.offset(), Double::sum));
       return records;
     } catch (ExecutionException e) {
       throw new IllegalStateException(
@@ -260,12 +256,11 @@ public final class StackProbe implements AutoCloseable {
     get(stack.port(service), "/q/metrics")
         .lines()
         .filter(line -> line.startsWith("capi_"))
-        .forEach(
-            line -> {
-              int blank = line.lastIndexOf(' ');
-              String name = line.substring(0, blank).replaceAll("\\{.*", "");
-              values.merge(name, Double.parseDouble(line.substring(blank + 1)), Double::sum);
-            });
+        .forEach(line -> {
+          int blank = line.lastIndexOf(' ');
+          String name = line.substring(0, blank).replaceAll("\\{.*", "");
+          values.merge(name, Double.parseDouble(line.substring(blank + 1)), Double::sum);
+        });
     return values;
   }
 

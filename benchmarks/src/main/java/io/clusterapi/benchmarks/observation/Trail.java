@@ -68,12 +68,11 @@ public final class Trail implements AutoCloseable {
   /** Milliseconds from sending a change to each step that most changes have, as their median. */
   public Map<String, Double> medians() {
     Map<String, Double> medians = new TreeMap<>();
-    steps.forEach(
-        (step, after) -> {
-          if (after.size() * 2 > changes) {
-            medians.put(step, Measurement.percentile(after, 50));
-          }
-        });
+    steps.forEach((step, after) -> {
+      if (after.size() * 2 > changes) {
+        medians.put(step, Measurement.percentile(after, 50));
+      }
+    });
     return medians;
   }
 

@@ -82,9 +82,7 @@ public final class Page {
       return describeSpeed();
     }
     if ("note".equals(kind)) {
-      return result.stream()
-          .flatMap(run -> run.notes().stream())
-          .reduce("", (_, later) -> later);
+      return result.stream().flatMap(run -> run.notes().stream()).reduce("", (_, later) -> later);
     }
     if ("plot".equals(kind)) {
       return result
@@ -93,11 +91,10 @@ public final class Page {
           .orElse("not measured");
     }
     Optional<Measurement> measured =
-        result.flatMap(
-            run ->
-                run.measurements().stream()
-                    .filter(figure -> figure.name().equals(found.group(3)))
-                    .findFirst());
+        result.flatMap(run ->
+            run.measurements().stream()
+                .filter(figure -> figure.name().equals(found.group(3)))
+                .findFirst());
     return "median".equals(kind)
         ? measured
             .map(figure -> Figures.text(figure.median(), figure.unit()))

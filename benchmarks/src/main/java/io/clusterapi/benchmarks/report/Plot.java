@@ -35,13 +35,12 @@ public record Plot(String title, String unit, Shape shape, List<Point> points) {
     double most = points.stream().mapToDouble(Point::value).max().orElse(0);
     int widest = points.stream().mapToInt(point -> point.label().length()).max().orElse(0);
     return points.stream()
-        .map(
-            point ->
-                "%s %s %s"
-                    .formatted(
-                        pad(point.label(), widest),
-                        pad(bar(most <= 0 ? 0 : point.value() / most), BAR),
-                        Figures.text(point.value(), unit)))
+        .map(point ->
+            "%s %s %s"
+                .formatted(
+                    pad(point.label(), widest),
+                    pad(bar(most <= 0 ? 0 : point.value() / most), BAR),
+                    Figures.text(point.value(), unit)))
         .map(String::stripTrailing)
         .toList();
   }

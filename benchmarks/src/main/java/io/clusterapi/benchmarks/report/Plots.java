@@ -64,11 +64,9 @@ public final class Plots {
         unit,
         Plot.Shape.COURSE,
         IntStream.range(0, COURSE)
-            .mapToObj(
-                i ->
-                    new Point(
-                        "%.1f s".formatted(end * (i == COURSE - 1 ? COURSE : i) / COURSE),
-                        counts[i]))
+            .mapToObj(i ->
+                new Point(
+                    "%.1f s".formatted(end * (i == COURSE - 1 ? COURSE : i) / COURSE), counts[i]))
             .toList());
   }
 

@@ -35,13 +35,12 @@ public final class Samples {
   /** All as measurements. */
   public List<Measurement> measurements() {
     return values.entrySet().stream()
-        .map(
-            each ->
-                new Measurement(
-                    each.getKey(),
-                    units.get(each.getKey()),
-                    wanted.get(each.getKey()),
-                    each.getValue()))
+        .map(each ->
+            new Measurement(
+                each.getKey(),
+                units.get(each.getKey()),
+                wanted.get(each.getKey()),
+                each.getValue()))
         .toList();
   }
 }

@@ -111,11 +111,8 @@ public final class BenchStack implements AutoCloseable {
     }
     Options free = Options.onFreePorts(project, state);
     Set<Component> components = new TreeSet<>(free.components());
-    components.removeIf(
-        each ->
-            each.infrastructure()
-                .map(name -> !wish.infrastructures().contains(name))
-                .orElse(false));
+    components.removeIf(each ->
+        each.infrastructure().map(name -> !wish.infrastructures().contains(name)).orElse(false));
     Map<String, String> services = new HashMap<>(wish.serviceSettings());
     services.put("capi.provider.rate-limits", Boolean.toString(wish.rateLimits()));
     Map<String, String> launcher = new HashMap<>(services);
@@ -223,11 +220,10 @@ public final class BenchStack implements AutoCloseable {
    * @throws Failure if the benchmark has not started it
    */
   public LocalStack own() {
-    return own.orElseThrow(
-        () ->
-            new Failure(
-                "This benchmark kills services, which it does to a stack of its own only.",
-                "Run it without --on-running."));
+    return own.orElseThrow(() ->
+        new Failure(
+            "This benchmark kills services, which it does to a stack of its own only.",
+            "Run it without --on-running."));
   }
 
   @Override
@@ -242,13 +238,12 @@ public final class BenchStack implements AutoCloseable {
   }
 
   private synchronized void end() {
-    own.ifPresent(
-        stack -> {
-          stack.close();
-          if (temporary) {
-            deleteTree(state.root());
-          }
-        });
+    own.ifPresent(stack -> {
+      stack.close();
+      if (temporary) {
+        deleteTree(state.root());
+      }
+    });
   }
 
   /** Deletes a folder with all its files. */

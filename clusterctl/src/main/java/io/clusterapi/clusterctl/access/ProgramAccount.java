@@ -155,11 +155,10 @@ public record ProgramAccount(ApiClient api, String namespace, String name) {
       cluster.put("insecure-skip-tls-verify", true);
     } else {
       own.certificateAuthority()
-          .ifPresent(
-              pem ->
-                  cluster.put(
-                      "certificate-authority-data",
-                      Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8))));
+          .ifPresent(pem ->
+              cluster.put(
+                  "certificate-authority-data",
+                  Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8))));
     }
     own.serverName()
         .filter(_ -> otherServer.isEmpty())

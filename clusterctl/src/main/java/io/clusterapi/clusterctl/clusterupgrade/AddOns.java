@@ -27,17 +27,15 @@ final class AddOns {
   static Optional<String> pending(ApiClient workload, JsonNode controlPlane, String version) {
     return read(workload, controlPlane, "DaemonSet", PROXY)
         .flatMap(proxy -> pendingProxy(workload, proxy, version))
-        .or(
-            () ->
-                read(workload, controlPlane, "Deployment", DNS)
-                    .flatMap(
-                        dns ->
-                            pendingPods(
-                                workload,
-                                dns,
-                                dns.at("/spec/replicas").asInt(1),
-                                "updatedReplicas",
-                                "availableReplicas")));
+        .or(() ->
+            read(workload, controlPlane, "Deployment", DNS)
+                .flatMap(dns ->
+                    pendingPods(
+                        workload,
+                        dns,
+                        dns.at("/spec/replicas").asInt(1),
+                        "updatedReplicas",
+                        "availableReplicas")));
   }
 
   private static Optional<String> pendingProxy(ApiClient workload, JsonNode proxy, String version) {

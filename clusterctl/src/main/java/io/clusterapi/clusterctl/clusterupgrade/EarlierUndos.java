@@ -27,9 +27,8 @@ public record EarlierUndos(UpgradeFacts facts, List<ObjectNode> restores) {
    */
   public Optional<ObjectNode> findResumable(String snapshotName) {
     return undos()
-        .filter(
-            undo ->
-                snapshotName == null || snapshotName.equals(undo.at("/spec/snapshotName").asText()))
+        .filter(undo ->
+            snapshotName == null || snapshotName.equals(undo.at("/spec/snapshotName").asText()))
         .filter(undo -> OperationObjects.isRunningRestore(undo) || isInForce(undo))
         .max(OperationObjects.OLDEST_FIRST);
   }

@@ -59,15 +59,14 @@ public final class UndoPlan {
             .toList();
     String name = MachineGroup.nameOf(cluster);
     return OperationObjects.findNewest(older)
-        .orElseThrow(
-            () ->
-                new Failure(
-                    ("No usable snapshot of Cluster %s was found."
-                            + " To undo the upgrade, you need a verified snapshot that was taken on a Kubernetes"
-                            + " version older than %s.")
-                        .formatted(name, newest),
-                    "See: clusterctl snapshot list %s -n %s"
-                        .formatted(name, cluster.at("/metadata/namespace").asText())));
+        .orElseThrow(() ->
+            new Failure(
+                ("No usable snapshot of Cluster %s was found."
+                        + " To undo the upgrade, you need a verified snapshot that was taken on a Kubernetes"
+                        + " version older than %s.")
+                    .formatted(name, newest),
+                "See: clusterctl snapshot list %s -n %s"
+                    .formatted(name, cluster.at("/metadata/namespace").asText())));
   }
 
   private static String versionOf(JsonNode snapshot) {
@@ -84,16 +83,14 @@ public final class UndoPlan {
             candidates.stream()
                 .filter(one -> OperationObjects.isOf(one, facts.objects().cluster()))
                 .filter(one -> versionOf(one).equals(version()))
-                .filter(
-                    one ->
-                        one.at("/metadata/annotations")
-                            .path(EtcdSnapshot.BEFORE_UPGRADE)
-                            .asText()
-                            .equals(facts.declared()))
+                .filter(one ->
+                    one.at("/metadata/annotations")
+                        .path(EtcdSnapshot.BEFORE_UPGRADE)
+                        .asText()
+                        .equals(facts.declared()))
                 .toList())
-        .filter(
-            before ->
-                OperationObjects.takenAt(before).isBefore(OperationObjects.takenAt(snapshot)));
+        .filter(before ->
+            OperationObjects.takenAt(before).isBefore(OperationObjects.takenAt(snapshot)));
   }
 
   public String version() {
@@ -137,14 +134,13 @@ public final class UndoPlan {
       edits.add(cluster + ": spec.topology.version: " + version());
       stage
           .variables()
-          .forEach(
-              (from, to) ->
-                  edits.add(
-                      cluster
-                          + ": in the topology variables, replace the image "
-                          + from
-                          + " with "
-                          + to));
+          .forEach((from, to) ->
+              edits.add(
+                  cluster
+                      + ": in the topology variables, replace the image "
+                      + from
+                      + " with "
+                      + to));
     }
     for (Rollout rollout : stage.rollouts()) {
       Optional<MachineGroup> found = MachineGroup.find(now.objects(), rollout.id());
@@ -159,14 +155,13 @@ public final class UndoPlan {
     JsonNode template = group.templateReference();
     rollout
         .findImage()
-        .ifPresent(
-            image ->
-                edits.add(
-                    "  %s: uses %s %s, with the image %s"
-                        .formatted(
-                            group.id(),
-                            template.path("kind").asText(),
-                            template.path("name").asText(),
-                            image.value())));
+        .ifPresent(image ->
+            edits.add(
+                "  %s: uses %s %s, with the image %s"
+                    .formatted(
+                        group.id(),
+                        template.path("kind").asText(),
+                        template.path("name").asText(),
+                        image.value())));
   }
 }

@@ -27,18 +27,16 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
     if (stage.rollouts().getFirst().ofTopology()) {
       cluster.change(objects -> declareTopology(objects.cluster(), stage));
     } else {
-      cluster.change(
-          objects ->
-              objects
-                  .controlPlane()
-                  .ifPresent(object -> cluster.patch(object, markUndo(object, stage.version()))));
+      cluster.change(objects ->
+          objects
+              .controlPlane()
+              .ifPresent(object -> cluster.patch(object, markUndo(object, stage.version()))));
     }
     for (Rollout rollout : stage.rollouts()) {
       if (!rollout.ofTopology()) {
-        cluster.change(
-            objects ->
-                MachineGroup.find(objects, rollout.id())
-                    .ifPresent(group -> steps().declare(objects, group, rollout, stage.version())));
+        cluster.change(objects ->
+            MachineGroup.find(objects, rollout.id())
+                .ifPresent(group -> steps().declare(objects, group, rollout, stage.version())));
       }
     }
   }
@@ -99,9 +97,8 @@ public record UndoRun(ClusterFollower cluster, Consumer<String> out) {
     for (Rollout rollout : plan.stage().rollouts()) {
       steps().await(rollout, plan.version());
     }
-    cluster.change(
-        objects ->
-            findMarked(objects).forEach(object -> cluster.patch(object, markUndo(object, null))));
+    cluster.change(objects ->
+        findMarked(objects).forEach(object -> cluster.patch(object, markUndo(object, null))));
   }
 
   /** An unfinished undo marks the object that declares the version. */

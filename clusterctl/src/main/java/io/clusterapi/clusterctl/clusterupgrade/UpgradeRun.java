@@ -27,11 +27,10 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
       }
       for (Rollout rollout : stage.rollouts()) {
         if (!rollout.ofTopology()) {
-          cluster.change(
-              objects ->
-                  MachineGroup.find(objects, rollout.id())
-                      .filter(group -> !UpgradeRequest.isNewer(group.version(), version))
-                      .ifPresent(group -> declare(objects, group, rollout, version)));
+          cluster.change(objects ->
+              MachineGroup.find(objects, rollout.id())
+                  .filter(group -> !UpgradeRequest.isNewer(group.version(), version))
+                  .ifPresent(group -> declare(objects, group, rollout, version)));
         }
         await(rollout, version);
       }
@@ -50,12 +49,11 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
   /** A topology has an order of its own, so its message counts as progress too. */
   private static Optional<String> pending(ClusterObjects objects, String id, String version) {
     return MachineGroup.find(objects, id)
-        .flatMap(
-            group ->
-                group.isOfTopology() && !group.declares(version)
-                    ? RolloutState.pendingTopology(objects.cluster())
-                        .or(() -> RolloutState.pending(group, version))
-                    : RolloutState.pending(group, version));
+        .flatMap(group ->
+            group.isOfTopology() && !group.declares(version)
+                ? RolloutState.pendingTopology(objects.cluster())
+                    .or(() -> RolloutState.pending(group, version))
+                : RolloutState.pending(group, version));
   }
 
   /** The API takes no new version before the topology has seen the end of the last upgrade. */
@@ -104,13 +102,10 @@ public record UpgradeRun(ClusterFollower cluster, Consumer<String> out) {
         objects ->
             objects
                 .controlPlane()
-                .flatMap(
-                    controlPlane ->
-                        RolloutState.addOnProblem(controlPlane)
-                            .or(
-                                () ->
-                                    workload.flatMap(
-                                        api -> AddOns.pending(api, controlPlane, version)))),
+                .flatMap(controlPlane ->
+                    RolloutState.addOnProblem(controlPlane)
+                        .or(() ->
+                            workload.flatMap(api -> AddOns.pending(api, controlPlane, version)))),
         this::detail);
   }
 

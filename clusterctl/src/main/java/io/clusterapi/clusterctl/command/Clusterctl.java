@@ -140,33 +140,31 @@ public final class Clusterctl implements Runnable {
             terminal.color() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionStrategy(Clusterctl::execute);
-    line.setParameterExceptionHandler(
-        (wrong, _) -> {
-          terminal.err().println("error: " + told(wrong));
-          terminal
-              .err()
-              .println(
-                  "Run '"
-                      + wrong.getCommandLine().getCommandSpec().qualifiedName()
-                      + " --help' for its usage.");
-          return CommandLine.ExitCode.USAGE;
-        });
-    line.setExecutionExceptionHandler(
-        (failure, _, _) -> {
-          if (failure instanceof ProposalRefused refused) {
-            terminal.err().println("error: " + refused.text());
-            return ExitCodes.FAILED;
-          }
-          if (failure instanceof UpgradeRejected rejected) {
-            terminal.err().println("error: " + rejected.text());
-            return ExitCodes.FAILED;
-          }
-          if (!(failure instanceof Failure known)) {
-            return broken(terminal, failure);
-          }
-          terminal.err().println("error: " + known.text());
-          return ExitCodes.FAILED;
-        });
+    line.setParameterExceptionHandler((wrong, _) -> {
+      terminal.err().println("error: " + told(wrong));
+      terminal
+          .err()
+          .println(
+              "Run '"
+                  + wrong.getCommandLine().getCommandSpec().qualifiedName()
+                  + " --help' for its usage.");
+      return CommandLine.ExitCode.USAGE;
+    });
+    line.setExecutionExceptionHandler((failure, _, _) -> {
+      if (failure instanceof ProposalRefused refused) {
+        terminal.err().println("error: " + refused.text());
+        return ExitCodes.FAILED;
+      }
+      if (failure instanceof UpgradeRejected rejected) {
+        terminal.err().println("error: " + rejected.text());
+        return ExitCodes.FAILED;
+      }
+      if (!(failure instanceof Failure known)) {
+        return broken(terminal, failure);
+      }
+      terminal.err().println("error: " + known.text());
+      return ExitCodes.FAILED;
+    });
     return line;
   }
 

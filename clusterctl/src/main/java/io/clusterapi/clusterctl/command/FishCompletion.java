@@ -8,20 +8,20 @@ import picocli.CommandLine.Model.OptionSpec;
 final class FishCompletion {
   private static final String FUNCTIONS =
       """
-    # Whether the subcommands typed so far are exactly the arguments.
-    function __clusterctl_at
-        set -l typed
-        for word in (commandline -opc)[2..-1]
-            if contains -- (string join -- ' ' $typed $word) $__clusterctl_commands
-                set -a typed $word
-            end
-        end
-        test "$typed" = "$argv"
-    end
-    complete -c clusterctl -e
-    complete -c clusterctl -f
-    set -g __clusterctl_commands
-    """;
+      # Whether the subcommands typed so far are exactly the arguments.
+      function __clusterctl_at
+          set -l typed
+          for word in (commandline -opc)[2..-1]
+              if contains -- (string join -- ' ' $typed $word) $__clusterctl_commands
+                  set -a typed $word
+              end
+          end
+          test "$typed" = "$argv"
+      end
+      complete -c clusterctl -e
+      complete -c clusterctl -f
+      set -g __clusterctl_commands
+      """;
 
   private FishCompletion() {}
 
@@ -40,23 +40,22 @@ final class FishCompletion {
     }
     command
         .subcommands()
-        .forEach(
-            (name, line) -> {
-              CommandSpec child = line.getCommandSpec();
-              if (!child.usageMessage().hidden()) {
-                String below = path + " " + name;
-                script
-                    .append("set -a __clusterctl_commands ")
-                    .append(quoted(below.strip()))
-                    .append('\n');
-                script
-                    .append(complete)
-                    .append(" -a ")
-                    .append(name)
-                    .append(summary(child.usageMessage().description()));
-                add(child, below, script);
-              }
-            });
+        .forEach((name, line) -> {
+          CommandSpec child = line.getCommandSpec();
+          if (!child.usageMessage().hidden()) {
+            String below = path + " " + name;
+            script
+                .append("set -a __clusterctl_commands ")
+                .append(quoted(below.strip()))
+                .append('\n');
+            script
+                .append(complete)
+                .append(" -a ")
+                .append(name)
+                .append(summary(child.usageMessage().description()));
+            add(child, below, script);
+          }
+        });
   }
 
   private static String flags(OptionSpec option) {

@@ -275,9 +275,8 @@ final class Qualify implements Callable<Integer> {
     // A password may also be only a part of a Secret's value.
     Stream.of(EnvFile.read(terminal.workingDirectory(), envFile), terminal.environment())
         .flatMap(variables -> variables.entrySet().stream())
-        .filter(
-            variable ->
-                TextRedaction.redact(variable.getKey() + "=value").endsWith(TextRedaction.HIDDEN))
+        .filter(variable ->
+            TextRedaction.redact(variable.getKey() + "=value").endsWith(TextRedaction.HIDDEN))
         .forEach(variable -> secrets.add(variable.getValue()));
     return new QualificationReport(
         facts,

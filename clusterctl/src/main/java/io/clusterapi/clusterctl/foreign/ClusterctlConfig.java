@@ -120,13 +120,12 @@ public final class ClusterctlConfig {
   /** The environment wins over the file, whose keys count in any case. */
   Optional<String> findVariable(String name) {
     return Optional.ofNullable(environment.get(name))
-        .or(
-            () ->
-                content.properties().stream()
-                    .filter(field -> field.getKey().equalsIgnoreCase(name))
-                    .filter(field -> field.getValue().isValueNode())
-                    .map(field -> field.getValue().asText(""))
-                    .findFirst());
+        .or(() ->
+            content.properties().stream()
+                .filter(field -> field.getKey().equalsIgnoreCase(name))
+                .filter(field -> field.getValue().isValueNode())
+                .map(field -> field.getValue().asText(""))
+                .findFirst());
   }
 
   /** Applies the section {@code images}: first {@code all}, then the provider, then one image. */

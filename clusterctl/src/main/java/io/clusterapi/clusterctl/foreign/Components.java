@@ -58,11 +58,10 @@ public record Components(
           labels.put(PROVIDER_LABEL, request.label());
         }
         streamContainers(object)
-            .forEach(
-                container ->
-                    container.put(
-                        "image",
-                        config.overrideImage(request.label(), container.path("image").asText())));
+            .forEach(container ->
+                container.put(
+                    "image",
+                    config.overrideImage(request.label(), container.path("image").asText())));
       }
       return new Components(
           request,

@@ -40,14 +40,13 @@ record ComponentsFile(String version, String text) {
         Optional.of(request.location())
             .filter(given -> !given.isEmpty())
             .or(() -> config.findLocation(request))
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "%s specifies \"%s\", which is not a known provider."
-                            .formatted(request.option(), request.name()),
-                        ("clusterctl config repositories lists the providers."
-                                + " For any other provider, use\n%s %s=FILE, or add it to clusterctl.yaml.")
-                            .formatted(request.option(), request.name())));
+            .orElseThrow(() ->
+                new Failure(
+                    "%s specifies \"%s\", which is not a known provider."
+                        .formatted(request.option(), request.name()),
+                    ("clusterctl config repositories lists the providers."
+                            + " For any other provider, use\n%s %s=FILE, or add it to clusterctl.yaml.")
+                        .formatted(request.option(), request.name())));
     return location.matches("https?://.*")
         ? download(request, location)
         : readLocal(request, config.folder().resolve(location.replaceFirst("^file://", "")));

@@ -67,11 +67,8 @@ public final class BuiltInTemplates {
     String provider = providerOf(infrastructure);
     // Flavors with the same first word may have a file of their own.
     return findFile(provider + "/gaps-" + flavor.split("-", 2)[0] + ".txt")
-        .or(
-            () ->
-                CompleteFlavor.hasAddons(flavor)
-                    ? Optional.empty()
-                    : findFile(provider + "/gaps.txt"))
+        .or(() ->
+            CompleteFlavor.hasAddons(flavor) ? Optional.empty() : findFile(provider + "/gaps.txt"))
         .orElse("")
         .lines()
         .toList();

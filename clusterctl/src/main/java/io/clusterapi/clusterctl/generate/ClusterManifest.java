@@ -81,11 +81,10 @@ public final class ClusterManifest {
     Map<String, String> own = request.variables(values);
     try {
       return Template.parse(template).variables().stream()
-          .map(
-              variable ->
-                  own.containsKey(variable.name())
-                      ? new Variable(variable.name(), Optional.of(own.get(variable.name())))
-                      : variable)
+          .map(variable ->
+              own.containsKey(variable.name())
+                  ? new Variable(variable.name(), Optional.of(own.get(variable.name())))
+                  : variable)
           .toList();
     } catch (TemplateError e) {
       throw new Failure("The template cannot be read: " + e.getMessage() + ".", "");

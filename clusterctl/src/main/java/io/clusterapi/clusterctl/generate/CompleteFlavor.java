@@ -72,7 +72,8 @@ public final class CompleteFlavor {
   }
 
   private static String choosePlugin(Function<String, Optional<String>> values) {
-    String plugin = values.apply(VARIABLE).filter(name -> !name.isEmpty()).orElse(PLUGINS.getFirst());
+    String plugin =
+        values.apply(VARIABLE).filter(name -> !name.isEmpty()).orElse(PLUGINS.getFirst());
     if (!plugin.equals(NONE) && !PLUGINS.contains(plugin)) {
       throw new Failure(
           "%s is \"%s\", which is not a built-in CNI plugin.".formatted(VARIABLE, plugin),

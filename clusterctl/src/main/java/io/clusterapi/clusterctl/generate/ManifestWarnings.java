@@ -20,13 +20,9 @@ public final class ManifestWarnings {
         .ifPresent(warnings::add);
     String restricted = PinnedFacts.value("azure.size.released");
     if (objects.stream()
-        .anyMatch(
-            object ->
-                object.findValuesAsText("vmSize").contains(restricted)
-                    || object
-                        .at("/spec/topology")
-                        .findValuesAsText("value")
-                        .contains(restricted))) {
+        .anyMatch(object ->
+            object.findValuesAsText("vmSize").contains(restricted)
+                || object.at("/spec/topology").findValuesAsText("value").contains(restricted))) {
       warnings.add(
           ("new Azure subscriptions cannot use the VM size %s; for a new cluster, set"
                   + " AZURE_CONTROL_PLANE_MACHINE_TYPE and AZURE_NODE_MACHINE_TYPE to %s")

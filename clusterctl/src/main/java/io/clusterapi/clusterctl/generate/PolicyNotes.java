@@ -18,10 +18,9 @@ public final class PolicyNotes {
     PLACEHOLDER
         .matcher(document)
         .results()
-        .map(
-            found ->
-                "The files provide no value for the placeholder %s. Replace it in the output."
-                    .formatted(found.group()))
+        .map(found ->
+            "The files provide no value for the placeholder %s. Replace it in the output."
+                .formatted(found.group()))
         .distinct()
         .forEach(notes::add);
     int length = document.replaceAll("\\s", "").length();

@@ -63,12 +63,11 @@ final class TemplateComposer {
       String line =
           REFERENCE
               .matcher(raw)
-              .replaceAll(
-                  found ->
-                      Matcher.quoteReplacement(
-                          found.group(1) == null
-                              ? resolve(found.group(2))
-                              : selectByMinor(found.group(2))));
+              .replaceAll(found ->
+                  Matcher.quoteReplacement(
+                      found.group(1) == null
+                          ? resolve(found.group(2))
+                          : selectByMinor(found.group(2))));
       Matcher directive = DIRECTIVE.matcher(line);
       if (!directive.matches()) {
         appendText(line);
@@ -98,13 +97,12 @@ final class TemplateComposer {
         .append(
             DEFAULT
                 .matcher(line)
-                .replaceAll(
-                    found ->
-                        Matcher.quoteReplacement(
-                            "${%s:=%s}"
-                                .formatted(
-                                    found.group(1),
-                                    defaults.getOrDefault(found.group(1), found.group(2))))))
+                .replaceAll(found ->
+                    Matcher.quoteReplacement(
+                        "${%s:=%s}"
+                            .formatted(
+                                found.group(1),
+                                defaults.getOrDefault(found.group(1), found.group(2))))))
         .append('\n');
   }
 

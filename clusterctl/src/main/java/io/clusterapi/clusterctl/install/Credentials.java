@@ -112,13 +112,10 @@ public record Credentials(
 
   private static ObjectNode secret(ObjectId id, Map<String, String> data) {
     ObjectNode secret = id.manifest();
-    data.forEach(
-        (key, value) ->
-            secret
-                .withObjectProperty("data")
-                .put(
-                    key,
-                    Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
+    data.forEach((key, value) ->
+        secret
+            .withObjectProperty("data")
+            .put(key, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
     return secret;
   }
 

@@ -56,8 +56,7 @@ public record DataFormat(
   }
 
   private boolean acceptsTablesOf(DataFormat writer) {
-    return featureLevel > 0
-        && parseVersion(migrations.getLast()) >= writer.oldestBuild;
+    return featureLevel > 0 && parseVersion(migrations.getLast()) >= writer.oldestBuild;
   }
 
   private static int parseVersion(String migration) {

@@ -88,13 +88,12 @@ final class ForeignChecks {
               definition.at("/spec/group").asText(), definition.at("/spec/names/kind").asText())
           // The host's objects of these kinds stay apart from the plane's.
           .filter(kind -> !HelmChartProxy.isHelmKind(kind.kind()))
-          .ifPresent(
-              kind -> {
-                throw Text.failure(
-                    "%s defines %s, but that kind belongs to the built-in service %s."
-                        .formatted(provider.title(), kind, kind.owner().service()),
-                    "Use the built-in service instead of installing this provider.");
-              });
+          .ifPresent(kind -> {
+            throw Text.failure(
+                "%s defines %s, but that kind belongs to the built-in service %s."
+                    .formatted(provider.title(), kind, kind.owner().service()),
+                "Use the built-in service instead of installing this provider.");
+          });
     }
   }
 
@@ -132,17 +131,15 @@ final class ForeignChecks {
     List<Kind> affected =
         Kinds.all().stream()
             .filter(kind -> !left.displaces(kind))
-            .filter(
-                kind ->
-                    kind.servedVersions().stream()
-                        .map(kind::apiVersion)
-                        .anyMatch(left.apiVersions()::contains))
+            .filter(kind ->
+                kind.servedVersions().stream()
+                    .map(kind::apiVersion)
+                    .anyMatch(left.apiVersions()::contains))
             .toList();
     List<String> hidden =
         affected.stream()
-            .filter(
-                kind ->
-                    kind.servedVersions().stream().map(kind::apiVersion).allMatch(left::contains))
+            .filter(kind ->
+                kind.servedVersions().stream().map(kind::apiVersion).allMatch(left::contains))
             .map(Kind::kind)
             .toList();
     List<String> sentences = new ArrayList<>();

@@ -116,10 +116,7 @@ final class ForeignProviders {
       host.delete(definition);
       host.await(
           List.of(definition),
-          () ->
-              host.get(definition).stream()
-                  .map(_ -> definition + " is being deleted")
-                  .toList());
+          () -> host.get(definition).stream().map(_ -> definition + " is being deleted").toList());
     }
   }
 
@@ -129,9 +126,8 @@ final class ForeignProviders {
         definitions,
         () ->
             definitions.stream()
-                .filter(
-                    id ->
-                        host.get(id).filter(found -> Readiness.has(found, "Established")).isEmpty())
+                .filter(id ->
+                    host.get(id).filter(found -> Readiness.has(found, "Established")).isEmpty())
                 .map(id -> id + " is not established")
                 .toList());
     host.await(
@@ -160,22 +156,19 @@ final class ForeignProviders {
   List<String> listUsers(ForeignRecord provider) {
     Set<String> kinds =
         readDefinitions(provider)
-            .map(
-                found ->
-                    found.at("/spec/group").asText() + "/" + found.at("/spec/names/kind").asText())
+            .map(found ->
+                found.at("/spec/group").asText() + "/" + found.at("/spec/names/kind").asText())
             .collect(Collectors.toSet());
     for (String kind : List.of("Cluster", "Machine", "MachinePool")) {
       List<String> users =
           host.api().list("cluster.x-k8s.io/v1beta2", kind, "").items().stream()
-              .filter(
-                  object ->
-                      object.path("spec").findParents("apiGroup").stream()
-                          .anyMatch(
-                              reference ->
-                                  kinds.contains(
-                                      reference.path("apiGroup").asText()
-                                          + "/"
-                                          + reference.path("kind").asText())))
+              .filter(object ->
+                  object.path("spec").findParents("apiGroup").stream()
+                      .anyMatch(reference ->
+                          kinds.contains(
+                              reference.path("apiGroup").asText()
+                                  + "/"
+                                  + reference.path("kind").asText())))
               .map(ForeignProviders::describe)
               .toList();
       if (!users.isEmpty()) {
@@ -188,15 +181,11 @@ final class ForeignProviders {
   /** The objects of the provider's kinds, except those that its components file installed. */
   List<String> listObjects(ForeignRecord provider) {
     return readDefinitions(provider)
-        .flatMap(
-            definition ->
-                Components.listServed(definition).stream()
-                    .filter(version -> isStored(definition, version))
-                    .flatMap(
-                        version ->
-                            host
-                                .list(version, definition.at("/spec/names/kind").asText(), "")
-                                .stream()))
+        .flatMap(definition ->
+            Components.listServed(definition).stream()
+                .filter(version -> isStored(definition, version))
+                .flatMap(version ->
+                    host.list(version, definition.at("/spec/names/kind").asText(), "").stream()))
         .filter(object -> provider.objects().stream().noneMatch(ObjectId.of(object)::sameObject))
         .map(ForeignProviders::describe)
         .toList();
@@ -207,10 +196,9 @@ final class ForeignProviders {
     return definition
         .at("/spec/versions")
         .valueStream()
-        .anyMatch(
-            version ->
-                version.path("storage").asBoolean()
-                    && apiVersion.endsWith("/" + version.path("name").asText()));
+        .anyMatch(version ->
+            version.path("storage").asBoolean()
+                && apiVersion.endsWith("/" + version.path("name").asText()));
   }
 
   private Stream<ObjectNode> readDefinitions(ForeignRecord provider) {

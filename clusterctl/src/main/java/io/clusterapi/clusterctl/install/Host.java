@@ -139,16 +139,15 @@ public record Host(ApiClient api, Clock clock, Duration patience, Consumer<Strin
       watched.stream()
           .map(id -> new ObjectId(id.apiVersion(), id.kind(), id.namespace(), ""))
           .distinct()
-          .forEach(
-              id ->
-                  watches.add(
-                      api.watch(
-                          id.apiVersion(),
-                          id.kind(),
-                          id.namespace(),
-                          "",
-                          changed::release,
-                          _ -> changed.release())));
+          .forEach(id ->
+              watches.add(
+                  api.watch(
+                      id.apiVersion(),
+                      id.kind(),
+                      id.namespace(),
+                      "",
+                      changed::release,
+                      _ -> changed.release())));
       long tellEvery = Math.min(TELL_EVERY.toNanos(), patience.toNanos() / 2);
       long tellAt = System.nanoTime() + tellEvery;
       Set<String> told = new HashSet<>();

@@ -17,7 +17,8 @@ final class HostNotes {
           format, or lists.range, follow their failurePolicy.
         - The gateway's Pod calls the webhooks, without a client certificate.
         - Params other than ConfigMaps, Secrets and Namespaces need a role for the
-          ServiceAccount capi-system/gateway.""";
+          ServiceAccount capi-system/gateway.\
+      """;
 
   private HostNotes() {}
 

@@ -66,11 +66,10 @@ final class InventoryStore {
       written = host.patch(ID, map);
     }
     remember(
-        written.orElseThrow(
-            () ->
-                Text.failure(
-                    "Another command changed the installation at the same time.",
-                    "Wait for the other clusterctl command to finish, then run this command again.")));
+        written.orElseThrow(() ->
+            Text.failure(
+                "Another command changed the installation at the same time.",
+                "Wait for the other clusterctl command to finish, then run this command again.")));
   }
 
   /** Deletes the obsolete objects that pass the test, and removes them from the inventory. */

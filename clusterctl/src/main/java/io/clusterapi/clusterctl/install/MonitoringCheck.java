@@ -80,9 +80,8 @@ final class MonitoringCheck {
       remedies.add(
           selector.path("matchExpressions").isEmpty()
               ? selector.path("matchLabels").properties().stream()
-                  .map(
-                      label ->
-                          " --monitoring-label " + label.getKey() + "=" + label.getValue().asText())
+                  .map(label ->
+                      " --monitoring-label " + label.getKey() + "=" + label.getValue().asText())
                   .collect(Collectors.joining("", "  Run clusterctl init", ""))
               : "  Its spec.%sSelector requires %s. Add such labels with --monitoring-label."
                   .formatted(

@@ -12,10 +12,8 @@ record PodReasons(Host host) {
   /** The reason of the first Pod with these labels that should be ready and is not. */
   Optional<String> findFirst(String selector) {
     return host.pods(selector).stream()
-        .filter(
-            pod ->
-                !Readiness.has(pod, "Ready")
-                    && !pod.at("/status/phase").asText().equals("Succeeded"))
+        .filter(pod ->
+            !Readiness.has(pod, "Ready") && !pod.at("/status/phase").asText().equals("Succeeded"))
         .findFirst()
         .map(this::explain);
   }

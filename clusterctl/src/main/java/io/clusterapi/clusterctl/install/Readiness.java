@@ -29,10 +29,9 @@ final class Readiness {
     return object
         .at("/status/conditions")
         .valueStream()
-        .anyMatch(
-            one ->
-                one.path("type").asText().equals(condition)
-                    && one.path("status").asText().equals("True"));
+        .anyMatch(one ->
+            one.path("type").asText().equals(condition)
+                && one.path("status").asText().equals("True"));
   }
 
   static boolean ended(JsonNode pod) {

@@ -22,20 +22,16 @@ public record Release(
     LeftVersions left = choices.leftVersions();
     List<ObjectNode> objects =
         Kustomization.render(choices.overlay(), file -> BuiltIn.text("manifests/" + file)).stream()
-            .filter(
-                object ->
-                    !(ObjectId.of(object).kind().equals("APIService")
-                        && left.contains(readApiVersion(object))))
+            .filter(object ->
+                !(ObjectId.of(object).kind().equals("APIService")
+                    && left.contains(readApiVersion(object))))
             .toList();
     Release release = new Release(version, choices, DataFormat.builtIn(), objects);
     if (choices.replicas() > 0 || choices.evaluationServers()) {
       release
           .ofKind("Deployment")
-          .forEach(
-              service ->
-                  service
-                      .withObjectProperty("spec")
-                      .put("replicas", Math.max(1, choices.replicas())));
+          .forEach(service ->
+              service.withObjectProperty("spec").put("replicas", Math.max(1, choices.replicas())));
     }
     containers(objects).forEach(container -> chooseImage(container, choices));
     for (ObjectNode object : objects) {
@@ -66,11 +62,10 @@ public record Release(
     Map<String, String> tags = new HashMap<>();
     installed
         .serverContainers()
-        .forEach(
-            server ->
-                tags.put(
-                    server.path("name").asText(),
-                    server.path("image").asText().replaceFirst(".*:", "")));
+        .forEach(server ->
+            tags.put(
+                server.path("name").asText(),
+                server.path("image").asText().replaceFirst(".*:", "")));
     for (ObjectNode server : kept.serverContainers()) {
       String tag = tags.get(server.path("name").asText());
       if (tag != null) {

@@ -33,16 +33,15 @@ final class ReleaseChanges {
     lines.add("Changes:");
     Map<String, JsonNode> before = parts(from);
     parts(to)
-        .forEach(
-            (name, part) -> {
-              JsonNode old = before.remove(name);
-              if (!part.equals(old)) {
-                lines.add(
-                    (old == null ? "  add    " : "  change ")
-                        + name
-                        + (part.isTextual() ? "=" + part.asText() : ""));
-              }
-            });
+        .forEach((name, part) -> {
+          JsonNode old = before.remove(name);
+          if (!part.equals(old)) {
+            lines.add(
+                (old == null ? "  add    " : "  change ")
+                    + name
+                    + (part.isTextual() ? "=" + part.asText() : ""));
+          }
+        });
     before.keySet().forEach(name -> lines.add("  remove " + name));
     return lines;
   }

@@ -115,10 +115,9 @@ public final class Remover {
     host.apply(rest, id -> !id.runsPods());
     host.apply(rest, ObjectId::runsPods);
     store.prune(id -> !id.kind().equals("ConfigMap"));
-    providers.forEach(
-        provider ->
-            host.say(
-                "Deleted provider-" + provider + ". Its stored objects and credentials are kept."));
+    providers.forEach(provider ->
+        host.say(
+            "Deleted provider-" + provider + ". Its stored objects and credentials are kept."));
   }
 
   /**

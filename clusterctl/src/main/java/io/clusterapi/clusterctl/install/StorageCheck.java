@@ -48,9 +48,8 @@ final class StorageCheck {
     return host.list("v1", "PersistentVolumeClaim", Release.NAMESPACE).stream()
             .anyMatch(claim -> claim.at("/status/phase").asText().equals("Bound"))
         || host.list("v1", "PersistentVolume", "").stream()
-            .anyMatch(
-                volume ->
-                    volume.at("/status/phase").asText().equals("Available")
-                        && volume.at("/spec/storageClassName").asText().isEmpty());
+            .anyMatch(volume ->
+                volume.at("/status/phase").asText().equals("Available")
+                    && volume.at("/spec/storageClassName").asText().isEmpty());
   }
 }

@@ -44,27 +44,25 @@ public final class Upgrader {
   /** Prints the changes that {@link #apply} would make. */
   public void plan(String version, UnaryOperator<Choices> options, boolean withServers) {
     target(version, options, withServers)
-        .ifPresent(
-            next -> {
-              host.say("Steps:");
-              boolean rolls = store.current().rollsTo(next);
-              (rolls ? Stream.of(TRY, ROLL, PRUNE_ROLLED) : Stream.of(TRY, STOP, START, PRUNE))
-                  .forEach(step -> host.say("  " + step));
-              int level = next.format().featureLevel();
-              if (level
-                  > Math.max(
-                      Features.FIRST_LEVEL, store.current().settled().format().featureLevel())) {
-                host.say(
-                    "Then the feature level rises to %d, unless you add --keep-feature-level."
-                        .formatted(level));
-              }
-              host.say(
-                  rolls
-                      ? "\nIf a step fails, the upgrade is rolled back."
-                      : "\nIf step 1 or 2 fails, the upgrade is rolled back. From step 3 on,"
-                          + " the old version cannot read the data: back up PostgreSQL first.");
-              host.say("To upgrade, run clusterctl upgrade apply with the same options.");
-            });
+        .ifPresent(next -> {
+          host.say("Steps:");
+          boolean rolls = store.current().rollsTo(next);
+          (rolls ? Stream.of(TRY, ROLL, PRUNE_ROLLED) : Stream.of(TRY, STOP, START, PRUNE))
+              .forEach(step -> host.say("  " + step));
+          int level = next.format().featureLevel();
+          if (level
+              > Math.max(Features.FIRST_LEVEL, store.current().settled().format().featureLevel())) {
+            host.say(
+                "Then the feature level rises to %d, unless you add --keep-feature-level."
+                    .formatted(level));
+          }
+          host.say(
+              rolls
+                  ? "\nIf a step fails, the upgrade is rolled back."
+                  : "\nIf step 1 or 2 fails, the upgrade is rolled back. From step 3 on,"
+                      + " the old version cannot read the data: back up PostgreSQL first.");
+          host.say("To upgrade, run clusterctl upgrade apply with the same options.");
+        });
   }
 
   /**
@@ -86,11 +84,10 @@ public final class Upgrader {
     boolean rolls = store.current().rollsTo(next);
     store.save(store.current().upgradingTo(next));
     host.say("\n" + TRY);
-    orGoBack(
-        () -> {
-          prepare(next);
-          next.ofKind("Deployment").forEach(workloads::trial);
-        });
+    orGoBack(() -> {
+      prepare(next);
+      next.ofKind("Deployment").forEach(workloads::trial);
+    });
     if (!rolls) {
       store.save(store.current().stopping());
       host.say(STOP);

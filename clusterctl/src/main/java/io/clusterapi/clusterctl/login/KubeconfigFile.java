@@ -105,28 +105,25 @@ public record KubeconfigFile(Path path) {
         .put("name", EXTENSION)
         .putObject("extension")
         .put(MANAGEMENT, managementContext);
-    change(
-        config -> {
-          checkReplaceable(config, name);
-          remove(config, name);
-          PARTS.forEach(part -> listOf(config, part).add(added.at("/" + part + "s/0")));
-          config.put(CURRENT, name);
-        });
+    change(config -> {
+      checkReplaceable(config, name);
+      remove(config, name);
+      PARTS.forEach(part -> listOf(config, part).add(added.at("/" + part + "s/0")));
+      config.put(CURRENT, name);
+    });
   }
 
   /** Removes a management plane's context, and those of its workload clusters. */
   void removeAllOf(String managementContext) {
-    change(
-        config ->
-            config
-                .path("contexts")
-                .valueStream()
-                .filter(
-                    entry ->
-                        managementOf(entry.path("context")).equals(Optional.of(managementContext)))
-                .map(entry -> entry.path("name").asText())
-                .toList()
-                .forEach(name -> remove(config, name)));
+    change(config ->
+        config
+            .path("contexts")
+            .valueStream()
+            .filter(
+                entry -> managementOf(entry.path("context")).equals(Optional.of(managementContext)))
+            .map(entry -> entry.path("name").asText())
+            .toList()
+            .forEach(name -> remove(config, name)));
   }
 
   private static void remove(ObjectNode config, String name) {

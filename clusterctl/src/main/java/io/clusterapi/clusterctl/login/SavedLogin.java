@@ -35,12 +35,11 @@ public record SavedLogin(KubeconfigFile kubeconfig, String context, Path directo
     String context = contextFor(server);
     UUID id = UUID.nameUUIDFromBytes((kubeconfig.path() + "\n" + context).getBytes(UTF_8));
     return find(kubeconfig, context)
-        .orElseGet(
-            () ->
-                new SavedLogin(
-                    kubeconfig,
-                    context,
-                    home.toAbsolutePath().resolve(".kube/clusterctl/" + DIRECTORY_PREFIX + id)));
+        .orElseGet(() ->
+            new SavedLogin(
+                kubeconfig,
+                context,
+                home.toAbsolutePath().resolve(".kube/clusterctl/" + DIRECTORY_PREFIX + id)));
   }
 
   /** Empty if the context is not that of a login. */
@@ -84,11 +83,9 @@ public record SavedLogin(KubeconfigFile kubeconfig, String context, Path directo
     }
     ObjectNode config = Mapper.json().createObjectNode().put("current-context", context);
     ObjectNode cluster = addEntry(config, "cluster").put("server", server.toString());
-    authority.ifPresent(
-        pem ->
-            cluster.put(
-                "certificate-authority-data",
-                Base64.getEncoder().encodeToString(pem.getBytes(UTF_8))));
+    authority.ifPresent(pem ->
+        cluster.put(
+            "certificate-authority-data", Base64.getEncoder().encodeToString(pem.getBytes(UTF_8))));
     addEntry(config, "user").put("tokenFile", directory.resolve(TOKEN).toString());
     addEntry(config, "context")
         .put("cluster", context)

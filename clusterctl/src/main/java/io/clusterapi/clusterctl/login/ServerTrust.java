@@ -66,10 +66,9 @@ public record ServerTrust(
     List<X509Certificate> candidates = new ArrayList<>(parseOffered(offered));
     candidates.add(reader.chain.getLast());
     return Signers.find(reader.chain, candidates)
-        .orElseThrow(
-            () ->
-                new LoginApi.Untrusted(
-                    server, "this computer does not trust the CA that signed the certificate"));
+        .orElseThrow(() ->
+            new LoginApi.Untrusted(
+                server, "this computer does not trust the CA that signed the certificate"));
   }
 
   private static List<X509Certificate> parseOffered(String pem) {

@@ -104,11 +104,10 @@ final class Arrival {
         .map(MoveEntry::service)
         .distinct()
         .filter(owner -> !target.runs(owner))
-        .forEach(
-            owner ->
-                problems.add(
-                    "The target does not run %s.\nAdd it with clusterctl init --infrastructure %s."
-                        .formatted(owner.service(), owner.id())));
+        .forEach(owner ->
+            problems.add(
+                "The target does not run %s.\nAdd it with clusterctl init --infrastructure %s."
+                    .formatted(owner.service(), owner.id())));
     for (MoveEntry entry : plan.copied()) {
       String wanted = source.identityNamespaces().get(entry.service());
       String found = target.identityNamespaces().get(entry.service());
@@ -164,11 +163,10 @@ final class Arrival {
     for (MoveEntry entry : missing) {
       if (entry.type() == MoveEntry.Type.OBJECT && kinds.contains(entry.kind())) {
         off.findAdded(entry.kind(), content(source, entry), Optional.empty())
-            .ifPresent(
-                feature ->
-                    problems.add(
-                        "%s uses %s, which needs feature level %d in the target.\nRun clusterctl upgrade level %d there."
-                            .formatted(entry.key(), feature, feature.level(), feature.level())));
+            .ifPresent(feature ->
+                problems.add(
+                    "%s uses %s, which needs feature level %d in the target.\nRun clusterctl upgrade level %d there."
+                        .formatted(entry.key(), feature, feature.level(), feature.level())));
       }
     }
   }
@@ -223,13 +221,12 @@ final class Arrival {
   private void noteSplitPolicies() {
     plan.copied().stream()
         .filter(entry -> entry.kind().equals("RolloutPolicy"))
-        .forEach(
-            entry ->
-                notes.add(
-                    ("Warning: each management plane's copy of %s applies only to the clusters of that"
-                            + " management plane.\nAn empty stage blocks all later stages, and a failure stops the"
-                            + " rollout only in the management plane where it occurs.")
-                        .formatted(entry.key())));
+        .forEach(entry ->
+            notes.add(
+                ("Warning: each management plane's copy of %s applies only to the clusters of that"
+                        + " management plane.\nAn empty stage blocks all later stages, and a failure stops the"
+                        + " rollout only in the management plane where it occurs.")
+                    .formatted(entry.key())));
   }
 
   static boolean mayBeInHost(MoveEntry entry) {
@@ -313,12 +310,11 @@ final class Arrival {
   private boolean encryptsSnapshots(MoveEntry secret) {
     return plan.all().stream()
         .filter(entry -> entry.kind().equals("SnapshotStore"))
-        .map(
-            store ->
-                MoveEntry.key(
-                    "Secret",
-                    store.namespace(),
-                    content(source, store).at("/spec/encryption/secretName").asText()))
+        .map(store ->
+            MoveEntry.key(
+                "Secret",
+                store.namespace(),
+                content(source, store).at("/spec/encryption/secretName").asText()))
         .anyMatch(secret.key()::equals);
   }
 
@@ -358,12 +354,9 @@ final class Arrival {
 
   private static boolean usesIdentityNamespace(MoveEntry entry) {
     return ProviderCatalog.of(entry.service()).stream()
-        .anyMatch(
-            provider ->
-                provider.kinds().stream()
-                    .anyMatch(
-                        kind ->
-                            kind.kind().equals(entry.kind())
-                                && provider.usesIdentityNamespace(kind)));
+        .anyMatch(provider ->
+            provider.kinds().stream()
+                .anyMatch(kind ->
+                    kind.kind().equals(entry.kind()) && provider.usesIdentityNamespace(kind)));
   }
 }

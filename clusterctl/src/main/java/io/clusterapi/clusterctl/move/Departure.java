@@ -58,8 +58,7 @@ record Departure(MovePlan plan, List<String> problems, List<String> leavingProbl
     }
     for (MoveEntry entry : entries) {
       if (entry.type() == MoveEntry.Type.OBJECT && entry.namespace().isEmpty()) {
-        uses.computeIfAbsent(References.every(entry.kind()), _ -> new HashSet<>())
-            .add(entry.key());
+        uses.computeIfAbsent(References.every(entry.kind()), _ -> new HashSet<>()).add(entry.key());
       }
     }
     MovePlan plan = MovePlan.of(namespaces, entries, uses, stored);
@@ -97,10 +96,9 @@ record Departure(MovePlan plan, List<String> problems, List<String> leavingProbl
   private static List<String> findBlocks(MovePlan plan) {
     return plan.moved().stream()
         .filter(MoveEntry::blocks)
-        .map(
-            entry ->
-                "%s has the annotation\n%s. Remove it to allow the move."
-                    .formatted(entry.key(), MoveEntry.BLOCK_MOVE))
+        .map(entry ->
+            "%s has the annotation\n%s. Remove it to allow the move."
+                .formatted(entry.key(), MoveEntry.BLOCK_MOVE))
         .toList();
   }
 

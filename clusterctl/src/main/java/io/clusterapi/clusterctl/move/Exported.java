@@ -74,10 +74,9 @@ final class Exported {
         .filter(Selection::isCluster)
         .map(Standing::of)
         .filter(standing -> !standing.message().isEmpty())
-        .map(
-            standing ->
-                "%s is waiting to start %s. After the move, upstream Cluster API will start that change immediately."
-                    .formatted(MovingObjects.key(object), standing.describeChange()));
+        .map(standing ->
+            "%s is waiting to start %s. After the move, upstream Cluster API will start that change immediately."
+                .formatted(MovingObjects.key(object), standing.describeChange()));
   }
 
   private static Optional<String> findLoss(ObjectNode object) {
@@ -119,35 +118,31 @@ final class Exported {
     }
     Kind type = Imported.typeOf(object).orElseThrow();
     ProviderCatalog.of(type.owner())
-        .filter(
-            provider ->
-                provider.usesIdentityNamespace(type)
-                    && !provider.namespace().equals(source.identityNamespaces().get(type.owner())))
-        .ifPresent(
-            provider ->
-                objects.refuse(
-                    object,
-                    ("has its Secret in the namespace %s, but upstream reads it from %s.\nMove"
-                            + " the Secret, and set capi.%s.identity-namespace.")
-                        .formatted(
-                            source.identityNamespaces().get(type.owner()),
-                            provider.namespace(),
-                            provider.name())));
+        .filter(provider ->
+            provider.usesIdentityNamespace(type)
+                && !provider.namespace().equals(source.identityNamespaces().get(type.owner())))
+        .ifPresent(provider ->
+            objects.refuse(
+                object,
+                ("has its Secret in the namespace %s, but upstream reads it from %s.\nMove"
+                        + " the Secret, and set capi.%s.identity-namespace.")
+                    .formatted(
+                        source.identityNamespaces().get(type.owner()),
+                        provider.namespace(),
+                        provider.name())));
   }
 
   /** Upstream would never finish the cloud calls that a provider has begun. */
   static void checkOperations(MovePlan plan) {
     Refusal.ifAny(
         plan.moved().stream()
-            .filter(
-                entry ->
-                    entry.type() == MoveEntry.Type.OPERATION
-                        && ProviderCatalog.of(entry.service()).isPresent())
-            .map(
-                entry ->
-                    ("%s has not finished a cloud operation for Cluster %s/%s.\nRun the command"
-                            + " again; if this persists, see clusterctl describe cluster.")
-                        .formatted(entry.service().service(), entry.namespace(), entry.cluster()))
+            .filter(entry ->
+                entry.type() == MoveEntry.Type.OPERATION
+                    && ProviderCatalog.of(entry.service()).isPresent())
+            .map(entry ->
+                ("%s has not finished a cloud operation for Cluster %s/%s.\nRun the command"
+                        + " again; if this persists, see clusterctl describe cluster.")
+                    .formatted(entry.service().service(), entry.namespace(), entry.cluster()))
             .distinct()
             .toList());
   }

@@ -49,12 +49,11 @@ final class Fitness {
     }
     objects
         .ofKind("MachinePool")
-        .forEach(
-            pool ->
-                objects.refuse(
-                    pool,
-                    "is a pool, and pools cannot be moved from or to upstream Cluster API.\nReplace it with a"
-                        + " MachineDeployment first."));
+        .forEach(pool ->
+            objects.refuse(
+                pool,
+                "is a pool, and pools cannot be moved from or to upstream Cluster API.\nReplace it with a"
+                    + " MachineDeployment first."));
     for (String user :
         List.of("Machine", "MachineDeployment", "MachineSet", "KubeadmControlPlane")) {
       objects.ofKind(user).forEach(object -> checkReferences(object, objects));
@@ -66,13 +65,12 @@ final class Fitness {
       object.path("spec").findValues(field).stream()
           .map(reference -> reference.path("kind").asText())
           .filter(named -> Kinds.findByArgument(named).isEmpty())
-          .forEach(
-              named ->
-                  objects.refuse(
-                      object,
-                      ("has a %s of the kind %s, which is not supported.\nUse --cluster to"
-                              + " select only other clusters.")
-                          .formatted(field, named)));
+          .forEach(named ->
+              objects.refuse(
+                  object,
+                  ("has a %s of the kind %s, which is not supported.\nUse --cluster to"
+                          + " select only other clusters.")
+                      .formatted(field, named)));
     }
   }
 
@@ -113,9 +111,8 @@ final class Fitness {
     boolean externalEtcd =
         objects
             .referredTo(cluster, "/spec/controlPlaneRef")
-            .filter(
-                plane ->
-                    plane.at("/spec/kubeadmConfigSpec/clusterConfiguration/etcd").has("external"))
+            .filter(plane ->
+                plane.at("/spec/kubeadmConfigSpec/clusterConfiguration/etcd").has("external"))
             .isPresent();
     checkAuthority(cluster, "ca", true, objects);
     if (cluster.path("spec").has("controlPlaneRef")) {
@@ -134,9 +131,8 @@ final class Fitness {
     List<String> keys = withKey ? List.of("tls.crt", "tls.key") : List.of("tls.crt");
     if (objects
         .beside(cluster, "Secret", secret)
-        .filter(
-            found ->
-                keys.stream().noneMatch(key -> found.path("data").path(key).asText().isEmpty()))
+        .filter(found ->
+            keys.stream().noneMatch(key -> found.path("data").path(key).asText().isEmpty()))
         .isEmpty()) {
       objects.refuse(
           cluster,
@@ -153,15 +149,13 @@ final class Fitness {
     boolean hosted =
         objects
             .referredTo(machine, "/spec/infrastructureRef")
-            .filter(
-                host ->
-                    !host.at("/spec/providerID").asText().isEmpty()
-                        && host.at("/spec/providerID").equals(machine.at("/spec/providerID")))
-            .filter(
-                host ->
-                    host.at("/metadata/labels")
-                        .path(Groups.CLUSTER_NAME_LABEL)
-                        .equals(machine.at("/spec/clusterName")))
+            .filter(host ->
+                !host.at("/spec/providerID").asText().isEmpty()
+                    && host.at("/spec/providerID").equals(machine.at("/spec/providerID")))
+            .filter(host ->
+                host.at("/metadata/labels")
+                    .path(Groups.CLUSTER_NAME_LABEL)
+                    .equals(machine.at("/spec/clusterName")))
             .isPresent();
     if (!machine.path("status").has("nodeRef")) {
       objects.refuse(machine, "has no Node.\nWait until it has joined, or delete it.");
@@ -208,10 +202,9 @@ final class Fitness {
     return object
         .at("/status/conditions")
         .valueStream()
-        .anyMatch(
-            condition ->
-                condition.path("type").asText().equals(type)
-                    && condition.path("status").asText().equals("False"));
+        .anyMatch(condition ->
+            condition.path("type").asText().equals(type)
+                && condition.path("status").asText().equals("False"));
   }
 
   /**

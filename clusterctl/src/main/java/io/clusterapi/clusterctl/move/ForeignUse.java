@@ -36,11 +36,10 @@ final class ForeignUse {
       }
     }
     return kindByCluster.entrySet().stream()
-        .map(
-            found ->
-                ("%s uses %s, a kind of a foreign (third-party) provider.\nThat provider's objects are"
-                        + " stored in the host cluster and cannot be moved. Choose other clusters with --cluster.")
-                    .formatted(found.getKey(), found.getValue()))
+        .map(found ->
+            ("%s uses %s, a kind of a foreign (third-party) provider.\nThat provider's objects are"
+                    + " stored in the host cluster and cannot be moved. Choose other clusters with --cluster.")
+                .formatted(found.getKey(), found.getValue()))
         .toList();
   }
 
@@ -50,10 +49,9 @@ final class ForeignUse {
     return Stream.of("/infrastructureRef", "/controlPlaneRef", "/bootstrap/configRef")
         .map(spec::at)
         .filter(reference -> reference.has("apiGroup"))
-        .filter(
-            reference ->
-                Kinds.find(reference.path("apiGroup").asText(), reference.path("kind").asText())
-                    .isEmpty())
+        .filter(reference ->
+            Kinds.find(reference.path("apiGroup").asText(), reference.path("kind").asText())
+                .isEmpty())
         .map(reference -> reference.path("kind").asText());
   }
 }

@@ -36,10 +36,9 @@ final class GlobalPools {
     for (MoveEntry pool : plan.copied().stream().filter(GlobalPools::isPool).toList()) {
       List<String> staying =
           entries.stream()
-              .filter(
-                  entry ->
-                      entry.kind().equals("IPAddress")
-                          && !plan.namespaces().contains(entry.namespace()))
+              .filter(entry ->
+                  entry.kind().equals("IPAddress")
+                      && !plan.namespaces().contains(entry.namespace()))
               .filter(entry -> uses.getOrDefault(entry.key(), Set.of()).contains(pool.key()))
               .map(MoveEntry::namespace)
               .distinct()

@@ -84,14 +84,13 @@ public final class HeldClusters {
       out.accept("Comparing the objects with the cloud resources");
     }
     forecast(clusters, force)
-        .ifPresent(
-            forecast -> {
-              refuseSecondInit(clusters, forecast);
-              if (!force) {
-                refuseObstacles(clusters, forecast);
-              }
-              listDeletions(clusters, forecast);
-            });
+        .ifPresent(forecast -> {
+          refuseSecondInit(clusters, forecast);
+          if (!force) {
+            refuseObstacles(clusters, forecast);
+          }
+          listDeletions(clusters, forecast);
+        });
     // cluster-svc is the last, so an interrupted release still shows as held.
     plane.owners().forEach(owner -> plane.backups(owner).resumeAll(clusters));
     clusters.forEach(cluster -> out.accept("Released " + cluster + "."));
@@ -155,12 +154,11 @@ public final class HeldClusters {
     plane
         .open()
         .filter(Move::restores)
-        .ifPresent(
-            move -> {
-              throw new Failure(
-                  "%s has not finished %s.".formatted(plane.name(), move.title()),
-                  "Run that command again.");
-            });
+        .ifPresent(move -> {
+          throw new Failure(
+              "%s has not finished %s.".formatted(plane.name(), move.title()),
+              "Run that command again.");
+        });
     Set<ClusterName> held = new LinkedHashSet<>();
     for (Owner owner : plane.owners()) {
       plane.backups(owner).held().forEach(one -> held.add(one.cluster()));

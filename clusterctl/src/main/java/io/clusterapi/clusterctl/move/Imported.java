@@ -79,11 +79,10 @@ final class Imported implements Store {
     // Upstream's add-on provider lets Helm name its releases.
     objects
         .ofKind("Cluster")
-        .forEach(
-            cluster ->
-                cluster
-                    .withObject("/metadata/annotations")
-                    .putIfAbsent(ReleaseAdoption.ADOPT_GENERATED, TextNode.valueOf("true")));
+        .forEach(cluster ->
+            cluster
+                .withObject("/metadata/annotations")
+                .putIfAbsent(ReleaseAdoption.ADOPT_GENERATED, TextNode.valueOf("true")));
     objects.all().forEach(this::admit);
     Refusal.ifAny(objects.problems());
     KubeadmSpelling.spellAsWeDo(objects);
@@ -159,18 +158,16 @@ final class Imported implements Store {
   private void noteTemplate(ObjectNode machine) {
     objects
         .referredTo(machine, "/spec/infrastructureRef")
-        .filter(
-            host ->
-                !annotation(host, CLONED_FROM + "name").isEmpty()
-                    && !annotation(host, CLONED_FROM + "groupkind").isEmpty())
-        .ifPresent(
-            host ->
-                annotate(
-                    machine,
-                    Exported.INFRASTRUCTURE_TEMPLATE,
-                    annotation(host, CLONED_FROM + "groupkind")
-                        + "/"
-                        + annotation(host, CLONED_FROM + "name")));
+        .filter(host ->
+            !annotation(host, CLONED_FROM + "name").isEmpty()
+                && !annotation(host, CLONED_FROM + "groupkind").isEmpty())
+        .ifPresent(host ->
+            annotate(
+                machine,
+                Exported.INFRASTRUCTURE_TEMPLATE,
+                annotation(host, CLONED_FROM + "groupkind")
+                    + "/"
+                    + annotation(host, CLONED_FROM + "name")));
   }
 
   /** Unknown fields of the spec refuse the object. Those of the status are dropped. */
@@ -204,10 +201,9 @@ final class Imported implements Store {
     } catch (AdmissionRefused refused) {
       refused
           .errors()
-          .forEach(
-              error ->
-                  objects.refuse(
-                      object, "is rejected: " + error.answer() + ".\nCorrect it in upstream."));
+          .forEach(error ->
+              objects.refuse(
+                  object, "is rejected: " + error.answer() + ".\nCorrect it in upstream."));
     } catch (IllegalArgumentException | UncheckedIOException _) {
       objects.refuse(object, "has a status that cannot be read.\nCorrect it in upstream.");
     }
@@ -254,12 +250,11 @@ final class Imported implements Store {
   @Override
   public List<MoveItem> read(List<MoveEntry> page) {
     return page.stream()
-        .map(
-            entry ->
-                new MoveItem(
-                    entry,
-                    objects.find(entry.kind(), entry.namespace(), entry.name()).orElseThrow(),
-                    null))
+        .map(entry ->
+            new MoveItem(
+                entry,
+                objects.find(entry.kind(), entry.namespace(), entry.name()).orElseThrow(),
+                null))
         .toList();
   }
 }

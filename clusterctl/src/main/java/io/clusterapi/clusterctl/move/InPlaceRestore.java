@@ -59,14 +59,13 @@ public final class InPlaceRestore {
       // A role for backups and restores need not allow a restore in place.
       return false;
     }
-    finding.ifPresent(
-        text -> {
-          out.accept(
-              "All clusters are held (not reconciled), because the database went back to an earlier state: "
-                  + text
-                  + ".");
-          out.accept("Apply your latest manifests, then run " + DatabaseState.COMMAND + ".");
-        });
+    finding.ifPresent(text -> {
+      out.accept(
+          "All clusters are held (not reconciled), because the database went back to an earlier state: "
+              + text
+              + ".");
+      out.accept("Apply your latest manifests, then run " + DatabaseState.COMMAND + ".");
+    });
     return finding.isPresent();
   }
 
@@ -129,10 +128,9 @@ public final class InPlaceRestore {
                 .valueStream()
                 .map(service -> service.path("phase").asText())
                 // A service that was installed meanwhile, or that an earlier run has resumed.
-                .allMatch(
-                    phase ->
-                        phase.equals(wanted.name())
-                            || (step == Step.Rebuild && phase.equals(Phase.None.name()))));
+                .allMatch(phase ->
+                    phase.equals(wanted.name())
+                        || (step == Step.Rebuild && phase.equals(Phase.None.name()))));
   }
 
   private void republish() {
@@ -156,22 +154,20 @@ public final class InPlaceRestore {
     out.accept("Comparing the objects with the cloud resources");
     Map<ClusterName, HeldCluster> held = new TreeMap<>();
     PlaneComparison.run(plane, _ -> true, out)
-        .forEach(
-            (cluster, differences) ->
-                held.put(cluster, new HeldCluster(cluster, HeldClusters.describe(differences))));
+        .forEach((cluster, differences) ->
+            held.put(cluster, new HeldCluster(cluster, HeldClusters.describe(differences))));
     // Only a move may replace the holds. This one pauses no namespace.
     Move move =
         open.filter(one -> !one.phase().decided())
-            .orElseGet(
-                () ->
-                    new Move(
-                        UUID.randomUUID().toString(),
-                        Move.Side.TARGET,
-                        Move.ADOPTION,
-                        SOURCE,
-                        List.of(),
-                        Move.Phase.HELD,
-                        false));
+            .orElseGet(() ->
+                new Move(
+                    UUID.randomUUID().toString(),
+                    Move.Side.TARGET,
+                    Move.ADOPTION,
+                    SOURCE,
+                    List.of(),
+                    Move.Phase.HELD,
+                    false));
     plane.hold(move);
     for (Owner owner : plane.owners()) {
       plane.backups(owner).held().forEach(earlier -> held.put(earlier.cluster(), earlier));

@@ -71,22 +71,20 @@ final class KubeadmSpelling {
 
   /** Copies the defaults that the model spells out and the spec leaves open. */
   static void fillDefaults(ObjectNode spec, JsonNode model) {
-    DEFAULTS.forEach(
-        (path, usual) -> {
-          if (spec.at(path).isMissingNode() && model.at(path).asText().equals(usual)) {
-            copy(model, spec, path);
-          }
-        });
+    DEFAULTS.forEach((path, usual) -> {
+      if (spec.at(path).isMissingNode() && model.at(path).asText().equals(usual)) {
+        copy(model, spec, path);
+      }
+    });
   }
 
   /** Gives a spec the model's values where upstream sees no difference between the two. */
   private static void align(ObjectNode spec, JsonNode model) {
-    DEFAULTS.forEach(
-        (path, usual) -> {
-          if (spec.at(path).asText(usual).equals(model.at(path).asText(usual))) {
-            copy(model, spec, path);
-          }
-        });
+    DEFAULTS.forEach((path, usual) -> {
+      if (spec.at(path).asText(usual).equals(model.at(path).asText(usual))) {
+        copy(model, spec, path);
+      }
+    });
     OVERLOOKED.forEach(path -> copy(model, spec, path));
   }
 
@@ -105,11 +103,10 @@ final class KubeadmSpelling {
     for (ObjectNode machine : objects.ofKind("Machine")) {
       objects
           .owner(machine, "KubeadmControlPlane")
-          .ifPresent(
-              plane ->
-                  objects
-                      .referredTo(machine, "/spec/bootstrap/configRef")
-                      .ifPresent(config -> change.accept(config.withObject("/spec"), plane)));
+          .ifPresent(plane ->
+              objects
+                  .referredTo(machine, "/spec/bootstrap/configRef")
+                  .ifPresent(config -> change.accept(config.withObject("/spec"), plane)));
     }
   }
 }

@@ -104,20 +104,19 @@ record MovePlan(
     Set<String> staying = uids(selection.copied());
     Map<Boolean, List<MoveEntry>> copied =
         objects.all().stream()
-            .map(
-                object ->
-                    new MoveEntry(
-                        Imported.typeOf(object).orElseThrow().owner(),
-                        MoveEntry.Type.OBJECT,
-                        "",
-                        MovingObjects.kind(object),
-                        MovingObjects.namespace(object),
-                        selection.clusterOf(object),
-                        MovingObjects.name(object),
-                        MovingObjects.uid(object),
-                        Mapper.toBytes(object).length,
-                        false,
-                        false))
+            .map(object ->
+                new MoveEntry(
+                    Imported.typeOf(object).orElseThrow().owner(),
+                    MoveEntry.Type.OBJECT,
+                    "",
+                    MovingObjects.kind(object),
+                    MovingObjects.namespace(object),
+                    selection.clusterOf(object),
+                    MovingObjects.name(object),
+                    MovingObjects.uid(object),
+                    Mapper.toBytes(object).length,
+                    false,
+                    false))
             .collect(Collectors.partitioningBy(entry -> staying.contains(entry.uid())));
     return of(
         copied.get(false).stream().map(MoveEntry::namespace).distinct().sorted().toList(),

@@ -68,11 +68,9 @@ public final class Mover {
       open = Optional.empty();
     }
     open.or(() -> begin(source, target, namespaces))
-        .ifPresent(
-            move ->
-                guarded(
-                    () -> handOver(source, target, move),
-                    () -> abort(source, Optional.of(target))));
+        .ifPresent(move ->
+            guarded(
+                () -> handOver(source, target, move), () -> abort(source, Optional.of(target))));
   }
 
   private static boolean isAborted(Move move, Plane target) {
@@ -104,10 +102,9 @@ public final class Mover {
     Refusal.ifAny(
         clusters.stream()
             .filter(cluster -> !existing.contains(cluster))
-            .map(
-                cluster ->
-                    "%s has no Cluster %s.\nCheck --cluster and -n with kubectl get clusters -A."
-                        .formatted(source.name(), cluster))
+            .map(cluster ->
+                "%s has no Cluster %s.\nCheck --cluster and -n with kubectl get clusters -A."
+                    .formatted(source.name(), cluster))
             .toList());
     return Departure.read(source, namespaces, clusters);
   }
@@ -122,18 +119,17 @@ public final class Mover {
   private Optional<Move> openAtSource(Plane source, String peer, List<String> namespaces) {
     Optional<Move> open = open(source, Side.SOURCE, peer, namespaces);
     open.filter(move -> !move.clusters().equals(clusters))
-        .ifPresent(
-            move -> {
-              throw new Failure(
-                  "%s has not finished %s (%s)."
-                      .formatted(
-                          source.name(),
-                          move.title(),
-                          move.clusters().isEmpty()
-                              ? "without --cluster"
-                              : String.join(", ", move.clusters())),
-                  "Repeat the original clusterctl move command to finish the move, or add --abort to roll it back.");
-            });
+        .ifPresent(move -> {
+          throw new Failure(
+              "%s has not finished %s (%s)."
+                  .formatted(
+                      source.name(),
+                      move.title(),
+                      move.clusters().isEmpty()
+                          ? "without --cluster"
+                          : String.join(", ", move.clusters())),
+              "Repeat the original clusterctl move command to finish the move, or add --abort to roll it back.");
+        });
     return open;
   }
 
@@ -184,28 +180,27 @@ public final class Mover {
       announce(plan, List.of());
       open = created(Side.SOURCE, file.toString(), file.toString(), plan);
     }
-    open.ifPresent(
-        move ->
-            guarded(
-                () -> {
-                  if (!written && !move.phase().decided()) {
-                    MovePlan plan = stop(source, move, remove);
-                    out.accept("Writing the archive");
-                    Archive.write(directory, passphrase, move.id(), source, plan);
-                  }
-                  Move decided = source.advance(move, remove ? Phase.COMMITTED : Phase.ABORTED);
-                  finish(source, decided);
-                  if (remove || !Files.exists(file)) {
-                    requireCommitted(decided);
-                  }
-                  out.accept("Wrote " + file + ".");
-                  out.accept(
-                      decided.givesUp()
-                          ? "These clusters are unmanaged until you run move --from-directory."
-                          : "The source management plane still manages these clusters."
-                              + " Import this backup only if that management plane is lost.");
-                },
-                () -> abort(source, Optional.empty())));
+    open.ifPresent(move ->
+        guarded(
+            () -> {
+              if (!written && !move.phase().decided()) {
+                MovePlan plan = stop(source, move, remove);
+                out.accept("Writing the archive");
+                Archive.write(directory, passphrase, move.id(), source, plan);
+              }
+              Move decided = source.advance(move, remove ? Phase.COMMITTED : Phase.ABORTED);
+              finish(source, decided);
+              if (remove || !Files.exists(file)) {
+                requireCommitted(decided);
+              }
+              out.accept("Wrote " + file + ".");
+              out.accept(
+                  decided.givesUp()
+                      ? "These clusters are unmanaged until you run move --from-directory."
+                      : "The source management plane still manages these clusters."
+                          + " Import this backup only if that management plane is lost.");
+            },
+            () -> abort(source, Optional.empty())));
   }
 
   /** Gives the clusters of an archive to a plane. */
@@ -226,19 +221,18 @@ public final class Mover {
       announce(archive.plan(), Arrival.checked(archive, target, archive.plan()).notes());
       open = created(Side.TARGET, archive.id(), archive.name(), archive.plan());
     }
-    open.ifPresent(
-        move ->
-            guarded(
-                () -> {
-                  if (!move.phase().decided()) {
-                    copy(archive, target, move, archive.plan());
-                  }
-                  Move decided = target.advance(move, Phase.COMMITTED);
-                  finish(target, decided);
-                  requireCommitted(decided);
-                  out.accept("Restored. " + target.name() + " manages the clusters.");
-                },
-                () -> abort(target, Optional.empty())));
+    open.ifPresent(move ->
+        guarded(
+            () -> {
+              if (!move.phase().decided()) {
+                copy(archive, target, move, archive.plan());
+              }
+              Move decided = target.advance(move, Phase.COMMITTED);
+              finish(target, decided);
+              requireCommitted(decided);
+              out.accept("Restored. " + target.name() + " manages the clusters.");
+            },
+            () -> abort(target, Optional.empty())));
   }
 
   /**
@@ -265,13 +259,12 @@ public final class Mover {
     Move move = open.phase() == Phase.HELD ? plane.advance(open, Phase.ABORTED) : open;
     if (move.phase() == Phase.OFFERED) {
       Plane asked =
-          target.orElseThrow(
-              () ->
-                  new Failure(
-                      "To abort the move, clusterctl must first check whether the target, "
-                          + open.peerName()
-                          + ", has already taken over the clusters.",
-                      "Specify the target's kubeconfig with --to-kubeconfig."));
+          target.orElseThrow(() ->
+              new Failure(
+                  "To abort the move, clusterctl must first check whether the target, "
+                      + open.peerName()
+                      + ", has already taken over the clusters.",
+                  "Specify the target's kubeconfig with --to-kubeconfig."));
       move =
           plane.advance(move, asked.advance(incoming(plane, asked, move), Phase.ABORTED).phase());
     }
@@ -345,18 +338,16 @@ public final class Mover {
   /** The plane's open move, which must be the one that the command describes. */
   static Optional<Move> open(Plane plane, Side side, String peer, List<String> namespaces) {
     Optional<Move> open = plane.open();
-    open.filter(
-            move ->
-                move.side() != side
-                    || !move.peer().equals(peer)
-                    || !(namespaces.isEmpty() || namespaces.equals(move.namespaces())))
-        .ifPresent(
-            move -> {
-              throw new Failure(
-                  "%s has not finished %s (namespace %s)."
-                      .formatted(plane.name(), move.title(), String.join(", ", move.namespaces())),
-                  "Repeat the original clusterctl move command to finish the move, or add --abort to roll it back.");
-            });
+    open.filter(move ->
+            move.side() != side
+                || !move.peer().equals(peer)
+                || !(namespaces.isEmpty() || namespaces.equals(move.namespaces())))
+        .ifPresent(move -> {
+          throw new Failure(
+              "%s has not finished %s (namespace %s)."
+                  .formatted(plane.name(), move.title(), String.join(", ", move.namespaces())),
+              "Repeat the original clusterctl move command to finish the move, or add --abort to roll it back.");
+        });
     return open;
   }
 
@@ -369,16 +360,15 @@ public final class Mover {
   private static Move incoming(Plane source, Plane target, Move outgoing) {
     return target
         .find(outgoing.id())
-        .orElseGet(
-            () ->
-                new Move(
-                    outgoing.id(),
-                    Side.TARGET,
-                    source.id(),
-                    source.name(),
-                    outgoing.namespaces(),
-                    Phase.HELD,
-                    false));
+        .orElseGet(() ->
+            new Move(
+                outgoing.id(),
+                Side.TARGET,
+                source.id(),
+                source.name(),
+                outgoing.namespaces(),
+                Phase.HELD,
+                false));
   }
 
   /** A new move; none in a dry run. */

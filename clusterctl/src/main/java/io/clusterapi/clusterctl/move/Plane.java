@@ -206,9 +206,8 @@ public final class Plane implements Store {
 
   /** Returns when no service plans or acts in the move's namespaces. */
   void hold(Move move) {
-    services.forEach(
-        (owner, service) ->
-            patience.until(at(owner) + " to finish its operations", () -> service.hold(move)));
+    services.forEach((owner, service) ->
+        patience.until(at(owner) + " to finish its operations", () -> service.hold(move)));
   }
 
   /**
@@ -218,15 +217,13 @@ public final class Plane implements Store {
   List<Finding> survey(Move move) {
     Map<String, List<MoveEntry>> byCluster =
         entries().stream()
-            .filter(
-                entry ->
-                    entry.arrived()
-                        && entry.type() == MoveEntry.Type.OBJECT
-                        && !entry.cluster().isEmpty())
-            .filter(
-                entry ->
-                    ProviderCatalog.of(entry.service()).isPresent()
-                        || MACHINE_OWNERS.contains(entry.kind()))
+            .filter(entry ->
+                entry.arrived()
+                    && entry.type() == MoveEntry.Type.OBJECT
+                    && !entry.cluster().isEmpty())
+            .filter(entry ->
+                ProviderCatalog.of(entry.service()).isPresent()
+                    || MACHINE_OWNERS.contains(entry.kind()))
             .collect(
                 Collectors.groupingBy(
                     entry -> entry.namespace() + "/" + entry.cluster(),
@@ -264,24 +261,21 @@ public final class Plane implements Store {
     Map<Owner, Long> before;
     do {
       before = published;
-      services.forEach(
-          (owner, service) ->
-              patience.until(
-                  at(owner) + " to catch up with Kafka", () -> service.consume(move.id())));
+      services.forEach((owner, service) ->
+          patience.until(at(owner) + " to catch up with Kafka", () -> service.consume(move.id())));
       published = publish(move);
     } while (!published.equals(before));
   }
 
   private Map<Owner, Long> publish(Move move) {
     Map<Owner, Long> revisions = new TreeMap<>();
-    services.forEach(
-        (owner, service) ->
-            patience.until(
-                at(owner) + " to publish its events to Kafka",
-                () -> {
-                  revisions.put(owner, service.publish(move.id()));
-                  return revisions.get(owner) >= 0;
-                }));
+    services.forEach((owner, service) ->
+        patience.until(
+            at(owner) + " to publish its events to Kafka",
+            () -> {
+              revisions.put(owner, service.publish(move.id()));
+              return revisions.get(owner) >= 0;
+            }));
     return revisions;
   }
 

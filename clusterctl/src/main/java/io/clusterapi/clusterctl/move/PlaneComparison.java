@@ -208,10 +208,9 @@ final class PlaneComparison {
         && !entry.kind().equals("AccessGrant")
         && plane.read(List.of(entry)).stream()
             .map(MoveItem::content)
-            .anyMatch(
-                order ->
-                    Orders.stageOf(entry.kind(), order) != Orders.Stage.ENDED
-                        && !OperationObjects.progress(order).isReady());
+            .anyMatch(order ->
+                Orders.stageOf(entry.kind(), order) != Orders.Stage.ENDED
+                    && !OperationObjects.progress(order).isReady());
   }
 
   private void compare(ClusterName cluster, Set<Owner> owners, boolean asksCloud) {
@@ -223,12 +222,11 @@ final class PlaneComparison {
       found.differences().forEach(one -> add(cluster, one.type(), one.text()));
       found
           .known()
-          .forEach(
-              (mark, ids) -> {
-                Owned owned = new Owned(cluster, ids);
-                byMark.put(mark, owned);
-                byCluster.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(owned);
-              });
+          .forEach((mark, ids) -> {
+            Owned owned = new Owned(cluster, ids);
+            byMark.put(mark, owned);
+            byCluster.computeIfAbsent(cluster, _ -> new ArrayList<>()).add(owned);
+          });
       found.hosts().stream().filter(host -> !host.made()).forEach(host -> awaited.add(host.mark()));
       creations.computeIfAbsent(cluster, _ -> new ArrayList<>()).addAll(found.creations());
       for (CloudAccount account : found.accounts()) {

@@ -17,12 +17,11 @@ record PlaneObjects(Plane plane, List<MoveEntry> entries) implements ObjectSourc
 
   @Override
   public List<ObjectNode> read(List<String> namespaces) {
-    return contents(
-        entry ->
-            namespaces.isEmpty()
-                || entry.namespace().isEmpty()
-                || namespaces.contains(entry.namespace())
-                || ObjectSource.mattersEverywhere(entry.kind()));
+    return contents(entry ->
+        namespaces.isEmpty()
+            || entry.namespace().isEmpty()
+            || namespaces.contains(entry.namespace())
+            || ObjectSource.mattersEverywhere(entry.kind()));
   }
 
   @Override

@@ -46,11 +46,10 @@ public final class PlaneRestore {
     this.backup =
         archive
             .backup()
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        file + " was written by clusterctl move.",
-                        "Use clusterctl move --from-directory."));
+            .orElseThrow(() ->
+                new Failure(
+                    file + " was written by clusterctl move.",
+                    "Use clusterctl move --from-directory."));
     this.out = out;
     out.accept(
         "The backup of %s is intact: %s"
@@ -105,11 +104,10 @@ public final class PlaneRestore {
     copy(target, move);
     out.accept("Comparing the objects with the cloud resources");
     Map<ClusterName, Set<Difference>> found = PlaneComparison.run(target, _ -> true, out);
-    found.forEach(
-        (cluster, differences) -> {
-          out.accept("Differs: " + cluster);
-          HeldClusters.describe(differences).forEach(reason -> out.accept("  " + reason));
-        });
+    found.forEach((cluster, differences) -> {
+      out.accept("Differs: " + cluster);
+      HeldClusters.describe(differences).forEach(reason -> out.accept("  " + reason));
+    });
     if (found.isEmpty()) {
       out.accept("All clusters match their cloud resources.");
     }
@@ -145,20 +143,18 @@ public final class PlaneRestore {
   private void requireEmpty(Plane target) {
     target
         .open()
-        .ifPresent(
-            open -> {
-              throw new Failure(
-                  "%s has not finished %s.".formatted(target.name(), open.title()),
-                  "Run that command again.");
-            });
+        .ifPresent(open -> {
+          throw new Failure(
+              "%s has not finished %s.".formatted(target.name(), open.title()),
+              "Run that command again.");
+        });
     target.entries().stream()
         .filter(entry -> !entry.isObject("Namespace"))
         .min(Comparator.comparing(entry -> !MovePlan.isCluster(entry)))
-        .ifPresent(
-            entry -> {
-              throw new Failure(
-                  "%s is not empty: it has %s.".formatted(target.name(), entry.key()), START_EMPTY);
-            });
+        .ifPresent(entry -> {
+          throw new Failure(
+              "%s is not empty: it has %s.".formatted(target.name(), entry.key()), START_EMPTY);
+        });
     for (Owner owner : target.owners()) {
       if (target.await(
           owner, "read Kafka", service -> service.hasRecords(archive.plan().namespaces()))) {
@@ -180,9 +176,8 @@ public final class PlaneRestore {
     out.accept("Comparing the objects with the cloud resources");
     List<HeldCluster> held = new ArrayList<>();
     PlaneComparison.run(target, _ -> true, out)
-        .forEach(
-            (cluster, differences) ->
-                held.add(new HeldCluster(cluster, HeldClusters.describe(differences))));
+        .forEach((cluster, differences) ->
+            held.add(new HeldCluster(cluster, HeldClusters.describe(differences))));
     target.owners().forEach(owner -> target.backups(owner).keepHeld(move.id(), held));
   }
 
@@ -208,10 +203,9 @@ public final class PlaneRestore {
     List<MoveEntry> ofUsers =
         Pages.of(sources).stream()
             .flatMap(page -> archive.read(page).stream())
-            .filter(
-                item ->
-                    item.content().at("/metadata/annotations").has(Arrival.COPY_OF)
-                        || item.content().at("/metadata/ownerReferences").isEmpty())
+            .filter(item ->
+                item.content().at("/metadata/annotations").has(Arrival.COPY_OF)
+                    || item.content().at("/metadata/ownerReferences").isEmpty())
             .map(MoveItem::entry)
             .toList();
     Set<MoveEntry> shown = target.hostObjectsNamedLike(ofUsers).keySet();

@@ -13,18 +13,16 @@ final class Restores {
   /** A refusal for each restore that runs in these namespaces. One from a backup does not run. */
   static List<String> problems(PlaneObjects objects, List<String> namespaces) {
     return objects
-        .contents(
-            entry ->
-                entry.kind().equals("EtcdRestore")
-                    && namespaces.contains(entry.namespace())
-                    && !entry.arrived())
+        .contents(entry ->
+            entry.kind().equals("EtcdRestore")
+                && namespaces.contains(entry.namespace())
+                && !entry.arrived())
         .stream()
         .filter(OperationObjects::isRunningRestore)
-        .map(
-            restore ->
-                ("%s is still running in %s.\nWait until it has finished: a move stops all"
-                        + " reconciliation in the namespace.")
-                    .formatted(MovingObjects.key(restore), objects.plane().name()))
+        .map(restore ->
+            ("%s is still running in %s.\nWait until it has finished: a move stops all"
+                    + " reconciliation in the namespace.")
+                .formatted(MovingObjects.key(restore), objects.plane().name()))
         .toList();
   }
 }

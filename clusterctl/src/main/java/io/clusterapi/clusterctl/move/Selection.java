@@ -124,10 +124,9 @@ final class Selection {
         names.stream()
             .map(name -> namespaces.getFirst() + "/" + name)
             .filter(path -> !found.contains(path))
-            .map(
-                path ->
-                    "%s has no Cluster %s.\nCheck --cluster and -n with kubectl get clusters -A."
-                        .formatted(place, path))
+            .map(path ->
+                "%s has no Cluster %s.\nCheck --cluster and -n with kubectl get clusters -A."
+                    .formatted(place, path))
             .toList());
     return found;
   }
@@ -229,18 +228,16 @@ final class Selection {
   /** Both sides have the pool afterwards, and neither sees the addresses of the other. */
   private void checkPool(ObjectNode pool, List<String> problems) {
     byKey.values().stream()
-        .filter(
-            address ->
-                kind(address).equals("IPAddress")
-                    && !isTheirs(address)
-                    && findUsed(address).contains(key(pool)))
+        .filter(address ->
+            kind(address).equals("IPAddress")
+                && !isTheirs(address)
+                && findUsed(address).contains(key(pool)))
         .findFirst()
-        .ifPresent(
-            address ->
-                problems.add(
-                    ("%s has also allocated %s, which would stay in the source.\nMove all clusters that use"
-                            + " the pool together.")
-                        .formatted(key(pool), key(address))));
+        .ifPresent(address ->
+            problems.add(
+                ("%s has also allocated %s, which would stay in the source.\nMove all clusters that use"
+                        + " the pool together.")
+                    .formatted(key(pool), key(address))));
     if (!pool.at("/metadata/annotations").has(PAUSED)) {
       problems.add(
           ("%s would allocate the same addresses in the source and the target.\nAnnotate it with"

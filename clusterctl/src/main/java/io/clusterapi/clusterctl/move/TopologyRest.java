@@ -47,14 +47,13 @@ final class TopologyRest implements StoredObjects {
               .plan(Mapper.fromTree(cluster, Cluster.class));
       TopologyChange.of(planned.plan(), planned.before(), planned.after(this)).stream()
           .filter(TopologyRest::concernsMachines)
-          .forEach(
-              change ->
-                  objects.refuse(
-                      cluster,
-                      ("would be changed when its ClusterClass is applied: %s.\nLet upstream"
-                              + " finish reconciling it, or set these fields explicitly in the"
-                              + " ClusterClass.")
-                          .formatted(change.describe())));
+          .forEach(change ->
+              objects.refuse(
+                  cluster,
+                  ("would be changed when its ClusterClass is applied: %s.\nLet upstream"
+                          + " finish reconciling it, or set these fields explicitly in the"
+                          + " ClusterClass.")
+                      .formatted(change.describe())));
     } catch (ProposalRefused | AdmissionRefused refused) {
       objects.refuse(
           cluster,
@@ -77,10 +76,8 @@ final class TopologyRest implements StoredObjects {
   public List<ObjectNode> list(Kind type, String namespace, String selector) {
     return objects.ofKind(type.kind()).stream()
         .filter(object -> namespace.isEmpty() || MovingObjects.namespace(object).equals(namespace))
-        .filter(
-            object ->
-                Stream.of(selector.split(","))
-                    .allMatch(term -> hasLabel(object, term.split("=", -1))))
+        .filter(object ->
+            Stream.of(selector.split(",")).allMatch(term -> hasLabel(object, term.split("=", -1))))
         .map(ObjectNode::deepCopy)
         .toList();
   }
@@ -109,14 +106,12 @@ final class TopologyRest implements StoredObjects {
   private static ObjectNode merge(ObjectNode into, JsonNode wanted) {
     wanted
         .properties()
-        .forEach(
-            field ->
-                into.set(
-                    field.getKey(),
-                    into.get(field.getKey()) instanceof ObjectNode inner
-                            && field.getValue().isObject()
-                        ? merge(inner, field.getValue())
-                        : field.getValue()));
+        .forEach(field ->
+            into.set(
+                field.getKey(),
+                into.get(field.getKey()) instanceof ObjectNode inner && field.getValue().isObject()
+                    ? merge(inner, field.getValue())
+                    : field.getValue()));
     return into;
   }
 }

@@ -78,10 +78,9 @@ final class UpstreamApi extends Upstream {
     for (UpstreamLayout layout : UpstreamLayout.all()) {
       layout
           .companions()
-          .forEach(
-              (companion, group) ->
-                  api.typeInGroup(group, companion)
-                      .ifPresent(found -> objects.addAll(list(found, namespaces))));
+          .forEach((companion, group) ->
+              api.typeInGroup(group, companion)
+                  .ifPresent(found -> objects.addAll(list(found, namespaces))));
     }
     return objects;
   }
@@ -91,12 +90,11 @@ final class UpstreamApi extends Upstream {
         namespaces.isEmpty() || !type.namespaced() || ObjectSource.mattersEverywhere(type.kind());
     return (everywhere ? List.of("") : namespaces)
         .stream()
-            .flatMap(
-                one ->
-                    patience
-                        .answered(() -> api.list(type.apiVersion(), type.kind(), one))
-                        .items()
-                        .stream())
+            .flatMap(one ->
+                patience
+                    .answered(() -> api.list(type.apiVersion(), type.kind(), one))
+                    .items()
+                    .stream())
             .map(Imported::toStorage)
             .toList();
   }
@@ -111,11 +109,10 @@ final class UpstreamApi extends Upstream {
     return Imported.typeOf(object)
         .flatMap(this::served)
         .or(() -> api.type(object.path("apiVersion").asText(), kind(object)))
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "%s does not serve the kind %s.".formatted(id(), kind(object)),
-                    "Install the upstream provider that defines the missing kind in the upstream management cluster."));
+        .orElseThrow(() ->
+            new Failure(
+                "%s does not serve the kind %s.".formatted(id(), kind(object)),
+                "Install the upstream provider that defines the missing kind in the upstream management cluster."));
   }
 
   private Optional<ObjectNode> get(JsonNode like) {
@@ -133,11 +130,10 @@ final class UpstreamApi extends Upstream {
   private List<ObjectNode> clusters() {
     return list(
         served(CLUSTER)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        id() + " does not serve the kind Cluster.",
-                        "Specify the kubeconfig of a cluster that runs upstream's Cluster API.")),
+            .orElseThrow(() ->
+                new Failure(
+                    id() + " does not serve the kind Cluster.",
+                    "Specify the kubeconfig of a cluster that runs upstream's Cluster API.")),
         List.of());
   }
 
@@ -145,9 +141,8 @@ final class UpstreamApi extends Upstream {
   Map<String, Mark> marks() {
     Map<String, Mark> marks = new TreeMap<>();
     clusters()
-        .forEach(
-            cluster ->
-                Mark.of(cluster).ifPresent(mark -> marks.put(Selection.path(cluster), mark)));
+        .forEach(cluster ->
+            Mark.of(cluster).ifPresent(mark -> marks.put(Selection.path(cluster), mark)));
     return marks;
   }
 
@@ -158,14 +153,13 @@ final class UpstreamApi extends Upstream {
     forEach(chosen, cluster -> setPause(cluster, true, Mark.on(cluster, move, plane).text()));
     List<Selection> read = new ArrayList<>(List.of(Selection.read(this, chosen)));
     Optional<String> busy = findBusy(read.getFirst());
-    busy.ifPresent(
-        first ->
-            patience.until(
-                first,
-                () -> {
-                  read.set(0, Selection.read(this, chosen));
-                  return findBusy(read.getFirst()).isEmpty();
-                }));
+    busy.ifPresent(first ->
+        patience.until(
+            first,
+            () -> {
+              read.set(0, Selection.read(this, chosen));
+              return findBusy(read.getFirst()).isEmpty();
+            }));
     return read.getFirst();
   }
 
@@ -178,9 +172,8 @@ final class UpstreamApi extends Upstream {
             "upstream to remove %s from %s".formatted(MoveEntry.BLOCK_MOVE, key(object)));
       }
       if (layouts.stream()
-          .anyMatch(
-              layout ->
-                  layout.companions().containsKey(kind(object)) && !layout.isDetached(object))) {
+          .anyMatch(layout ->
+              layout.companions().containsKey(kind(object)) && !layout.isDetached(object))) {
         return Optional.of(
             "upstream Cluster API to mark %s so that deleting the object keeps its cloud resource"
                 .formatted(key(object)));
@@ -197,18 +190,16 @@ final class UpstreamApi extends Upstream {
         Stream.concat(before.keySet().stream(), now.keySet().stream())
             .distinct()
             .filter(key -> !Objects.equals(before.get(key), now.get(key)))
-            .map(
-                key ->
-                    key
-                        + " has changed in upstream during the move.\nSuspend Flux or Argo CD there, and run the command again.")
+            .map(key ->
+                key
+                    + " has changed in upstream during the move.\nSuspend Flux or Argo CD there, and run the command again.")
             .toList());
     Refusal.ifAny(
         paused.going().stream()
             .filter(object -> Selection.isCluster(object) && !object.at("/spec/paused").asBoolean())
-            .map(
-                cluster ->
-                    key(cluster)
-                        + " does not stay paused in upstream.\nSuspend Flux or Argo CD there, and run the command again.")
+            .map(cluster ->
+                key(cluster)
+                    + " does not stay paused in upstream.\nSuspend Flux or Argo CD there, and run the command again.")
             .toList());
   }
 
@@ -234,13 +225,12 @@ final class UpstreamApi extends Upstream {
 
   private static void resumeCopy(ObjectNode cluster) {
     Mark.of(cluster)
-        .ifPresent(
-            mark -> {
-              cluster.withObject("/metadata/annotations").remove(Mark.ANNOTATION);
-              if (!mark.pausedBefore()) {
-                cluster.withObject("/spec").remove("paused");
-              }
-            });
+        .ifPresent(mark -> {
+          cluster.withObject("/metadata/annotations").remove(Mark.ANNOTATION);
+          if (!mark.pausedBefore()) {
+            cluster.withObject("/spec").remove("paused");
+          }
+        });
   }
 
   private void forEach(Collection<String> chosen, Consumer<ObjectNode> act) {
@@ -372,20 +362,18 @@ final class UpstreamApi extends Upstream {
     plan.namespaceObjects().forEach(one -> patience.answered(() -> api.create(one)));
     objects
         .ofKind("Cluster")
-        .forEach(
-            cluster -> {
-              annotate(cluster, Mark.ANNOTATION, Mark.on(cluster, move, plane).text());
-              cluster.withObject("/spec").put("paused", true);
-            });
+        .forEach(cluster -> {
+          annotate(cluster, Mark.ANNOTATION, Mark.on(cluster, move, plane).text());
+          cluster.withObject("/spec").put("paused", true);
+        });
     Set<String> copies = plan.copied().stream().map(MoveEntry::key).collect(Collectors.toSet());
     Map<String, ObjectNode> byUid =
         objects.all().stream().collect(Collectors.toMap(MovingObjects::uid, object -> object));
     Map<String, String> newUids = new HashMap<>();
     objects.all().stream()
         .sorted(
-            Comparator.comparing(
-                (ObjectNode object) ->
-                    copies.contains(key(object)) ? 0 : Selection.isCluster(object) ? 1 : 2))
+            Comparator.comparing((ObjectNode object) ->
+                copies.contains(key(object)) ? 0 : Selection.isCluster(object) ? 1 : 2))
         .forEach(object -> createAfterOwners(object, byUid, newUids));
   }
 

@@ -221,16 +221,11 @@ public final class UpstreamMover {
   private List<String> marked(Side side, boolean committed) {
     Phase wanted = committed ? Phase.COMMITTED : Phase.ABORTED;
     return upstream.marks().entrySet().stream()
-        .filter(
-            entry ->
-                entry.getValue().plane().equals(plane.id())
-                    && entry.getValue().leaves() == (side == Side.TARGET))
-        .filter(
-            entry ->
-                plane
-                    .find(entry.getValue().move())
-                    .filter(move -> move.phase() == wanted)
-                    .isPresent())
+        .filter(entry ->
+            entry.getValue().plane().equals(plane.id())
+                && entry.getValue().leaves() == (side == Side.TARGET))
+        .filter(entry ->
+            plane.find(entry.getValue().move()).filter(move -> move.phase() == wanted).isPresent())
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -240,11 +235,10 @@ public final class UpstreamMover {
     Refusal.ifAny(
         upstream.marks().keySet().stream()
             .filter(chosen::contains)
-            .map(
-                cluster ->
-                    ("Cluster %s has the annotation %s from another move.\nRun that move's command again to"
-                            + " finish it, or add --abort to roll it back.")
-                        .formatted(cluster, Mark.ANNOTATION))
+            .map(cluster ->
+                ("Cluster %s has the annotation %s from another move.\nRun that move's command again to"
+                        + " finish it, or add --abort to roll it back.")
+                    .formatted(cluster, Mark.ANNOTATION))
             .toList());
   }
 
@@ -256,7 +250,9 @@ public final class UpstreamMover {
           "%s has no Cluster in %s."
               .formatted(
                   place,
-                  namespaces.isEmpty() ? "any namespace" : "the namespace " + namespaces.getFirst()),
+                  namespaces.isEmpty()
+                      ? "any namespace"
+                      : "the namespace " + namespaces.getFirst()),
           "List the clusters with kubectl get clusters -A, and specify the namespace with -n.");
     }
     return chosen;

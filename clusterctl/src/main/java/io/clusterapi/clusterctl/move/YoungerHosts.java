@@ -173,11 +173,10 @@ final class YoungerHosts {
     String head = "  " + adoption.cluster();
     adoption
         .hosts()
-        .forEach(
-            host ->
-                out.accept(
-                    "%s adopts Machine %s, which runs %s"
-                        .formatted(head, host.name(), host.node().kubeletVersion())));
+        .forEach(host ->
+            out.accept(
+                "%s adopts Machine %s, which runs %s"
+                    .formatted(head, host.name(), host.node().kubeletVersion())));
     adoption.deleted().forEach(name -> out.accept(head + " removes Machine " + name));
     adoption.refusals().forEach(why -> out.accept(head + " cannot adopt " + why));
   }

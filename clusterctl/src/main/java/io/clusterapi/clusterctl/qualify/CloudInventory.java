@@ -49,9 +49,8 @@ record CloudInventory(List<String> searched, List<String> resources, List<String
 
   private static List<String> passed(List<Finding> findings, String subject) {
     return findings.stream()
-        .filter(
-            finding ->
-                finding.result() == Finding.Result.PASSED && finding.subject().equals(subject))
+        .filter(finding ->
+            finding.result() == Finding.Result.PASSED && finding.subject().equals(subject))
         .map(Finding::found)
         .toList();
   }

@@ -116,11 +116,10 @@ public final class Qualification {
         name,
         () -> {
           Verdict result =
-              attempt(
-                  () -> {
-                    action.run();
-                    return Verdict.PASSED;
-                  });
+              attempt(() -> {
+                action.run();
+                return Verdict.PASSED;
+              });
           if (result == Verdict.FAILED) {
             stopped = true;
             commands.run(List.of("describe", "cluster", manifest.name()), "", report::log);

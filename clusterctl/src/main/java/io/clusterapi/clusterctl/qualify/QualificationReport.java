@@ -81,24 +81,22 @@ public final class QualificationReport {
     Verdict result =
         Verdict.worst(
             steps.stream()
-                .filter(
-                    step ->
-                        !(simulated
-                            && step.name().startsWith("validate")
-                            && step.result() == Verdict.NOT_TESTED
-                            && !step.output().isEmpty()))
+                .filter(step ->
+                    !(simulated
+                        && step.name().startsWith("validate")
+                        && step.result() == Verdict.NOT_TESTED
+                        && !step.output().isEmpty()))
                 .map(Step::result));
     facts.put("result", result.words());
     save();
     screen.accept("");
-    steps.forEach(
-        step ->
-            screen.accept(
-                "%-11s %-18s %s"
-                    .formatted(
-                        step.result().words(),
-                        step.name(),
-                        Ages.of(Duration.ofSeconds(step.seconds())))));
+    steps.forEach(step ->
+        screen.accept(
+            "%-11s %-18s %s"
+                .formatted(
+                    step.result().words(),
+                    step.name(),
+                    Ages.of(Duration.ofSeconds(step.seconds())))));
     screen.accept("");
     if (simulated) {
       screen.accept("The Nodes were simulated, so this result says nothing about a real cloud.");

@@ -52,18 +52,17 @@ record TrialCluster(TrialManifest manifest, ClusterFollower follower, Consumer<S
     String victim =
         MachineGroup.nameOf(firstWorkers(awaitWorkers(manifest.workers())).machines().getFirst());
     progress.accept("Marking Machine " + victim + " as unhealthy");
-    follower.change(
-        _ -> {
-          manifest.create(follower.api(), manifest.healthCheck());
-          follower
-              .api()
-              .patch(
-                  TrialManifest.CORE,
-                  "Machine",
-                  manifest.namespace(),
-                  victim,
-                  manifest.unhealthyPatch());
-        });
+    follower.change(_ -> {
+      manifest.create(follower.api(), manifest.healthCheck());
+      follower
+          .api()
+          .patch(
+              TrialManifest.CORE,
+              "Machine",
+              manifest.namespace(),
+              victim,
+              manifest.unhealthyPatch());
+    });
     follower.until(
         cluster ->
             cluster.machines().stream()
@@ -99,17 +98,16 @@ record TrialCluster(TrialManifest manifest, ClusterFollower follower, Consumer<S
 
   private Optional<String> findPendingAddOn() {
     return follower.api().typeInGroup("addons.cluster.x-k8s.io", "HelmReleaseProxy").stream()
-        .flatMap(
-            type ->
-                follower
-                    .api()
-                    .list(
-                        type.apiVersion(),
-                        type.kind(),
-                        manifest.namespace(),
-                        ClusterObjects.selector(manifest.name()))
-                    .items()
-                    .stream())
+        .flatMap(type ->
+            follower
+                .api()
+                .list(
+                    type.apiVersion(),
+                    type.kind(),
+                    manifest.namespace(),
+                    ClusterObjects.selector(manifest.name()))
+                .items()
+                .stream())
         .filter(release -> !StatusConditions.isTrue(release, "Ready"))
         .findFirst()
         .map(release -> "Waiting for the chart " + release.at("/spec/chartName").asText());
@@ -119,10 +117,9 @@ record TrialCluster(TrialManifest manifest, ClusterFollower follower, Consumer<S
     return MachineGroup.of(cluster).stream()
         .filter(group -> !group.isControlPlane() && group.replicas() > 0)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "The test cluster no longer has any workers: they were removed outside this test.",
-                    ""));
+        .orElseThrow(() ->
+            new Failure(
+                "The test cluster no longer has any workers: they were removed outside this test.",
+                ""));
   }
 }

@@ -84,11 +84,10 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
   public Set<String> secrets() {
     Set<String> values = new HashSet<>();
     ofKind("Secret")
-        .forEach(
-            secret -> {
-              values.addAll(FieldRedaction.findSecrets(secret));
-              secret.path("data").forEach(value -> values.add(decode(value.asText())));
-            });
+        .forEach(secret -> {
+          values.addAll(FieldRedaction.findSecrets(secret));
+          secret.path("data").forEach(value -> values.add(decode(value.asText())));
+        });
     return values;
   }
 
@@ -106,14 +105,11 @@ public record TrialManifest(String namespace, String name, List<ObjectNode> obje
     lines.add(
         "This creates the cluster %s/%s with Kubernetes %s, through the management API at %s:"
             .formatted(namespace, name, version(), api.server()));
-    objects.forEach(
-        object ->
-            lines.add(
-                "  "
-                    + title(object)
-                    + (findStored(api, object).isPresent()
-                        ? " (exists, and is used as it is)"
-                        : "")));
+    objects.forEach(object ->
+        lines.add(
+            "  "
+                + title(object)
+                + (findStored(api, object).isPresent() ? " (exists, and is used as it is)" : "")));
     lines.add(
         ("Machines: %d for the control plane and %d for workers."
                 + " During the tests, the control plane and the workers each temporarily have one extra Machine.")

@@ -128,9 +128,8 @@ final class TrialRemains {
   private static boolean names(JsonNode spec, ObjectNode object) {
     return spec.findParents("name").stream()
         .filter(reference -> reference.path("name").asText().equals(MovingObjects.name(object)))
-        .anyMatch(
-            reference ->
-                !reference.has("kind") || reference.get("kind").equals(object.get("kind")));
+        .anyMatch(reference ->
+            !reference.has("kind") || reference.get("kind").equals(object.get("kind")));
   }
 
   /** Whether only the API can tell which clusters use the object. */

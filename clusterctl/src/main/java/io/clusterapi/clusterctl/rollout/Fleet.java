@@ -82,15 +82,14 @@ public final class Fleet {
   /** Keeps Clusters and policies current until the watches are closed. */
   public List<Watch> follow(ApiClient api) {
     return Stream.of(POLICY, CLUSTER)
-        .map(
-            kind ->
-                api.watch(
-                    kind.apiVersion(),
-                    kind.kind(),
-                    scope,
-                    "",
-                    () -> load(api, kind),
-                    event -> take(kind, event)))
+        .map(kind ->
+            api.watch(
+                kind.apiVersion(),
+                kind.kind(),
+                scope,
+                "",
+                () -> load(api, kind),
+                event -> take(kind, event)))
         .toList();
   }
 

@@ -83,12 +83,11 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
     for (ObjectNode release : fleet.all(RELEASE)) {
       Conditions.get(Conditions.read(release), "Ready")
           .filter(ready -> ready.getReason().equals(RolloutWait.CONDITION_REASON))
-          .ifPresent(
-              ready ->
-                  addons
-                      .held
-                      .computeIfAbsent(clusterOf(release), _ -> new ArrayList<>())
-                      .add(ready.getMessage().split("\\. ", 2)[0] + "."));
+          .ifPresent(ready ->
+              addons
+                  .held
+                  .computeIfAbsent(clusterOf(release), _ -> new ArrayList<>())
+                  .add(ready.getMessage().split("\\. ", 2)[0] + "."));
     }
     return addons;
   }
@@ -115,12 +114,11 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
     }
     stored
         .at("/metadata/labels")
-        .forEachEntry(
-            (key, value) -> {
-              if (key.contains(Groups.CLUSTER + "/")) {
-                next.withObject("/metadata/labels").putIfAbsent(key, value);
-              }
-            });
+        .forEachEntry((key, value) -> {
+          if (key.contains(Groups.CLUSTER + "/")) {
+            next.withObject("/metadata/labels").putIfAbsent(key, value);
+          }
+        });
     return next;
   }
 
@@ -141,11 +139,9 @@ record FleetAddons(Map<String, List<String>> proposed, Map<String, List<String>>
   Map<String, List<String>> bySentence() {
     Map<String, List<String>> clusters = new TreeMap<>();
     for (Map<String, List<String>> changes : List.of(proposed, held)) {
-      changes.forEach(
-          (cluster, sentences) ->
-              sentences.forEach(
-                  sentence ->
-                      clusters.computeIfAbsent(sentence, _ -> new ArrayList<>()).add(cluster)));
+      changes.forEach((cluster, sentences) ->
+          sentences.forEach(
+              sentence -> clusters.computeIfAbsent(sentence, _ -> new ArrayList<>()).add(cluster)));
     }
     return clusters;
   }

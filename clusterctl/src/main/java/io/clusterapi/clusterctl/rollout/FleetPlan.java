@@ -50,24 +50,20 @@ public record FleetPlan(
   public List<String> lines(Instant now, int most) {
     Lines lines = new Lines();
     group(steps, Step::policy)
-        .forEach(
-            (policy, own) -> {
-              lines.add(
-                  0,
-                  (policy.isEmpty() ? "In no stage" : "RolloutPolicy " + policy)
-                      + ": "
-                      + amount(own));
-              lines.addWhole(2, table(own, now, most));
-              lines.add(0, "");
-            });
+        .forEach((policy, own) -> {
+          lines.add(
+              0,
+              (policy.isEmpty() ? "In no stage" : "RolloutPolicy " + policy) + ": " + amount(own));
+          lines.addWhole(2, table(own, now, most));
+          lines.add(0, "");
+        });
     addons.forEach(
         (change, clusters) -> lines.add(0, change + " In " + name(clusters, most) + "."));
-    unplanned.forEach(
-        (cluster, why) ->
-            lines.add(
-                0,
-                "The plan for Cluster %s is incomplete: %s"
-                    .formatted(cluster, why.replace('\n', ' '))));
+    unplanned.forEach((cluster, why) ->
+        lines.add(
+            0,
+            "The plan for Cluster %s is incomplete: %s"
+                .formatted(cluster, why.replace('\n', ' '))));
     if (!ungoverned.isEmpty()) {
       lines.add(0, "No RolloutPolicy applies to " + name(ungoverned, most) + ".");
     }

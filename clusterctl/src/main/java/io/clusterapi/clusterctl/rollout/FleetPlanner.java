@@ -56,15 +56,11 @@ final class FleetPlanner {
   FleetPlan plan(Map<String, Integer> proposed, Map<String, String> unplanned, Duration each) {
     fleet
         .clusters()
-        .forEach(
-            cluster ->
-                place(
-                    cluster,
-                    member(cluster, Optional.ofNullable(proposed.get(Fleet.key(cluster))))));
+        .forEach(cluster ->
+            place(cluster, member(cluster, Optional.ofNullable(proposed.get(Fleet.key(cluster))))));
     List<FleetPlan.Step> steps = new ArrayList<>();
-    members.forEach(
-        (policy, stages) ->
-            steps.addAll(new StageSchedule(policies.get(policy), now, each).plan(stages)));
+    members.forEach((policy, stages) ->
+        steps.addAll(new StageSchedule(policies.get(policy), now, each).plan(stages)));
     steps.addAll(inNoStage);
     return new FleetPlan(steps, ungoverned, unplanned, addons.bySentence());
   }
@@ -78,26 +74,23 @@ final class FleetPlanner {
             + classRef.path("name").asText();
     Optional<String> named =
         Rollouts.findNamed(metadata, fleet.find(Fleet.CLASS, classKey).map(Fleet::metadata))
-            .or(
-                () ->
-                    Optional.of(member.standing().policy())
-                        .filter(key -> !key.isEmpty() && !policies.containsKey(key)));
+            .or(() ->
+                Optional.of(member.standing().policy())
+                    .filter(key -> !key.isEmpty() && !policies.containsKey(key)));
     Map<String, String> stages = new TreeMap<>();
-    policies.forEach(
-        (key, policy) ->
-            Rollouts.findStage(policy, metadata, named)
-                .ifPresent(stage -> stages.put(key, stage.name)));
+    policies.forEach((key, policy) ->
+        Rollouts.findStage(policy, metadata, named)
+            .ifPresent(stage -> stages.put(key, stage.name)));
     Optional<String> missing =
         stages.size() > 1
             ? Optional.of("only one of the policies " + String.join(" and ", stages.keySet()))
             : named.filter(key -> !stages.containsKey(key)).map(key -> "policy " + key);
     if (missing.isEmpty() && !stages.isEmpty()) {
-      stages.forEach(
-          (key, stage) ->
-              members
-                  .computeIfAbsent(key, _ -> new HashMap<>())
-                  .computeIfAbsent(stage, _ -> new ArrayList<>())
-                  .add(member));
+      stages.forEach((key, stage) ->
+          members
+              .computeIfAbsent(key, _ -> new HashMap<>())
+              .computeIfAbsent(stage, _ -> new ArrayList<>())
+              .add(member));
       return;
     }
     if (missing.isEmpty()) {

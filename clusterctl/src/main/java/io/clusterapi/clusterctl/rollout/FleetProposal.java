@@ -72,10 +72,9 @@ public final class FleetProposal {
       ApiClient api, Fleet stored, List<ObjectNode> manifests, Consumer<String> warnings) {
     boolean reachesOut =
         manifests.stream()
-            .anyMatch(
-                one ->
-                    !Fleet.key(one).startsWith(stored.scope() + "/")
-                        || OF_A_CLASS.matcher(one.path("kind").asText()).matches());
+            .anyMatch(one ->
+                !Fleet.key(one).startsWith(stored.scope() + "/")
+                    || OF_A_CLASS.matcher(one.path("kind").asText()).matches());
     FleetProposal proposal =
         new FleetProposal(
             api,
@@ -135,9 +134,8 @@ public final class FleetProposal {
     int count =
         (int)
             TopologyChange.of(planned.plan(), planned.before(), planned.after(stored)).stream()
-                .filter(
-                    change ->
-                        change.replacesMachines() || change.mayReplaceInstances(planned.before()))
+                .filter(change ->
+                    change.replacesMachines() || change.mayReplaceInstances(planned.before()))
                 .flatMap(change -> planned.machines(stored, change).stream())
                 .distinct()
                 .count();
@@ -157,19 +155,17 @@ public final class FleetProposal {
           && manifest.path("metadata").has("name")) {
         ObjectMeta metadata = Fleet.metadata(manifest);
         api.get(apiVersion, kind, metadata.getNamespace(), metadata.getName())
-            .ifPresent(
-                stored ->
-                    findCluster(stored)
-                        .ifPresent(
-                            cluster ->
-                                changes
-                                    .computeIfAbsent(cluster, _ -> manifest.arrayNode())
-                                    .addObject()
-                                    .put("action", "patch")
-                                    .put("apiVersion", apiVersion)
-                                    .put("kind", kind)
-                                    .put("name", metadata.getName())
-                                    .set("patch", patch(stored, manifest))));
+            .ifPresent(stored ->
+                findCluster(stored)
+                    .ifPresent(cluster ->
+                        changes
+                            .computeIfAbsent(cluster, _ -> manifest.arrayNode())
+                            .addObject()
+                            .put("action", "patch")
+                            .put("apiVersion", apiVersion)
+                            .put("kind", kind)
+                            .put("name", metadata.getName())
+                            .set("patch", patch(stored, manifest))));
       }
     }
     changes.forEach(this::askGateway);
@@ -198,11 +194,10 @@ public final class FleetProposal {
 
   private static void removeOthers(JsonNode stored, JsonNode wanted) {
     if (wanted instanceof ObjectNode patch) {
-      stored.forEachEntry(
-          (field, value) -> {
-            patch.putIfAbsent(field, patch.nullNode());
-            removeOthers(value, patch.get(field));
-          });
+      stored.forEachEntry((field, value) -> {
+        patch.putIfAbsent(field, patch.nullNode());
+        removeOthers(value, patch.get(field));
+      });
     }
   }
 
@@ -254,12 +249,11 @@ public final class FleetProposal {
             .items()
             .stream()
             .filter(machine -> Conditions.isFalse(Conditions.read(machine), "UpToDate"))
-            .map(
-                machine ->
-                    machine
-                        .at("/metadata/labels")
-                        .path(Groups.DEPLOYMENT_NAME_LABEL)
-                        .asText(machine.at("/metadata/ownerReferences/0/name").asText()))
+            .map(machine ->
+                machine
+                    .at("/metadata/labels")
+                    .path(Groups.DEPLOYMENT_NAME_LABEL)
+                    .asText(machine.at("/metadata/ownerReferences/0/name").asText()))
             .filter(owner -> !changed.contains(owner))
             .count();
   }

@@ -85,10 +85,8 @@ public final class FleetWaits {
         .sorted(
             Comparator.comparing((Standing one) -> !hasFault(one, fleet))
                 .thenComparing(one -> one.state() == Standing.State.Held))
-        .filter(
-            one ->
-                one.message().isEmpty()
-                    || holds.add(List.of(one.policy(), one.stage(), one.message())))
+        .filter(one ->
+            one.message().isEmpty() || holds.add(List.of(one.policy(), one.stage(), one.message())))
         .limit(MOST)
         .toList();
   }
@@ -110,11 +108,9 @@ public final class FleetWaits {
       return false;
     }
     return fleet.find(Fleet.CLUSTER, standing.cluster()).map(Conditions::read).stream()
-        .anyMatch(
-            conditions ->
-                Rollouts.gates(policy.getSpec()).entrySet().stream()
-                    .anyMatch(
-                        gate ->
-                            !Conditions.status(conditions, gate.getKey()).equals(gate.getValue())));
+        .anyMatch(conditions ->
+            Rollouts.gates(policy.getSpec()).entrySet().stream()
+                .anyMatch(
+                    gate -> !Conditions.status(conditions, gate.getKey()).equals(gate.getValue())));
   }
 }

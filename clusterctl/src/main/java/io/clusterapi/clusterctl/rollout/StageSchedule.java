@@ -76,12 +76,11 @@ final class StageSchedule {
         members.stream()
             .filter(Member::changes)
             .collect(
-                Collectors.partitioningBy(
-                    one ->
-                        RolloutControls.isSkipped(
-                            skips,
-                            one.standing().cluster(),
-                            one.proposed() ? "" : one.standing().change())));
+                Collectors.partitioningBy(one ->
+                    RolloutControls.isSkipped(
+                        skips,
+                        one.standing().cluster(),
+                        one.proposed() ? "" : one.standing().change())));
     List<Member> due = skipped.get(false);
     if (members.isEmpty()) {
       acts.add("a cluster in " + stage.name);
@@ -147,13 +146,12 @@ final class StageSchedule {
     }
     if (!isUrgent(member)) {
       waits.addAll(acts);
-      versions.forEach(
-          (stage, newest) ->
-              member
-                  .version()
-                  .filter(newest::isLowerThan)
-                  .filter(_ -> member.upgrades())
-                  .ifPresent(own -> waits.add("v" + own + " in " + stage)));
+      versions.forEach((stage, newest) ->
+          member
+              .version()
+              .filter(newest::isLowerThan)
+              .filter(_ -> member.upgrades())
+              .ifPresent(own -> waits.add("v" + own + " in " + stage)));
     }
     if (!longestSoak.isZero() && turn(member).isAfter(now)) {
       waits.add("soak");

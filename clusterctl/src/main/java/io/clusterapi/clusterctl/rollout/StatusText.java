@@ -44,16 +44,14 @@ public final class StatusText {
     for (PolicyState policy : status.policies()) {
       text.addPolicy(policy, Objects.requireNonNullElse(pending.remove(policy.name()), List.of()));
     }
-    pending.forEach(
-        (policy, clusters) -> {
-          text.lines.add(0, policy.isEmpty() ? "In no stage" : "RolloutPolicy " + policy);
-          text.addClusters(clusters);
-        });
-    waits.forEach(
-        (cluster, wait) -> {
-          text.lines.add(0, "Cluster " + cluster);
-          text.addBlock(WaitText.of(wait, Math.max(0, columns - 2)));
-        });
+    pending.forEach((policy, clusters) -> {
+      text.lines.add(0, policy.isEmpty() ? "In no stage" : "RolloutPolicy " + policy);
+      text.addClusters(clusters);
+    });
+    waits.forEach((cluster, wait) -> {
+      text.lines.add(0, "Cluster " + cluster);
+      text.addBlock(WaitText.of(wait, Math.max(0, columns - 2)));
+    });
     long done =
         status.clusters().stream().filter(one -> one.state() == Standing.State.UpToDate).count();
     text.lines.add(
@@ -103,13 +101,12 @@ public final class StatusText {
     TextTable table = new TextTable("STAGE", "IMAGE", "LOOKUP", "MESSAGE");
     images.stream()
         .limit(most)
-        .forEach(
-            image ->
-                table.add(
-                    image.stage,
-                    Objects.toString(image.target, Objects.toString(image.initial, "")),
-                    image.lookup,
-                    Objects.toString(image.message, "")));
+        .forEach(image ->
+            table.add(
+                image.stage,
+                Objects.toString(image.target, Objects.toString(image.initial, "")),
+                image.lookup,
+                Objects.toString(image.message, "")));
     List<String> block = fit(table.lines(), "MESSAGE");
     if (images.size() > most) {
       block.add(Words.more(images.size() - most));
@@ -124,15 +121,9 @@ public final class StatusText {
     TextTable table = new TextTable("CLUSTER", "STAGE", "STATE", "CHANGE", "MACHINES", "WHY");
     clusters.stream()
         .limit(most)
-        .forEach(
-            one ->
-                table.add(
-                    one.cluster(),
-                    one.stage(),
-                    one.state(),
-                    one.change(),
-                    one.machines(),
-                    why(one)));
+        .forEach(one ->
+            table.add(
+                one.cluster(), one.stage(), one.state(), one.change(), one.machines(), why(one)));
     List<String> block = fit(table.lines(), "WHY");
     if (clusters.size() > most) {
       block.add(Words.more(clusters.size() - most));
@@ -177,23 +168,20 @@ public final class StatusText {
       case AwaitingApproval ->
           policy.stages().stream()
               .filter(PolicyState::awaitsApproval)
-              .map(
-                  stage ->
-                      "To continue: clusterctl rollout approve "
-                          + arguments(
-                              policy.name(),
-                              " " + stage.name + " --change " + stage.changeToApprove))
+              .map(stage ->
+                  "To continue: clusterctl rollout approve "
+                      + arguments(
+                          policy.name(), " " + stage.name + " --change " + stage.changeToApprove))
               .toList();
       case Stopped ->
           clusters.stream()
               .filter(one -> one.state().compareTo(Standing.State.Blocked) <= 0)
               .limit(1)
               .map(one -> arguments(one.cluster(), ""))
-              .flatMap(
-                  cluster ->
-                      Stream.of(
-                          "To investigate:         clusterctl describe cluster " + cluster,
-                          "To skip the cluster:    clusterctl rollout skip " + cluster))
+              .flatMap(cluster ->
+                  Stream.of(
+                      "To investigate:         clusterctl describe cluster " + cluster,
+                      "To skip the cluster:    clusterctl rollout skip " + cluster))
               .toList();
       case Complete, InProgress -> List.of();
     };

@@ -76,11 +76,10 @@ public record Steering(ApiClient api, String namespace) {
     RolloutPolicyStatus.Stage stage =
         Fleet.findStage(policy, stageName)
             .filter(found -> found.changeToApprove != null)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        subject + " has no pending change to approve.",
-                        "To see what the stage is waiting for, run clusterctl rollout status."));
+            .orElseThrow(() ->
+                new Failure(
+                    subject + " has no pending change to approve.",
+                    "To see what the stage is waiting for, run clusterctl rollout status."));
     if (!seen.isEmpty() && !seen.equals(stage.changeToApprove)) {
       throw new Failure(
           "%s has the pending change %s, not %s.".formatted(subject, stage.changeToApprove, seen),

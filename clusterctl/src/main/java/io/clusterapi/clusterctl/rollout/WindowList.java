@@ -61,14 +61,13 @@ public record WindowList(List<Entry> windows) {
     Stream<String> weekly =
         Stream.ofNullable(spec.windows)
             .flatMap(List::stream)
-            .map(
-                one ->
-                    "%s at %s %s for %s"
-                        .formatted(
-                            one.days == null ? "daily" : String.join(",", one.days),
-                            one.start,
-                            Objects.toString(spec.timeZone, "UTC"),
-                            one.duration));
+            .map(one ->
+                "%s at %s %s for %s"
+                    .formatted(
+                        one.days == null ? "daily" : String.join(",", one.days),
+                        one.start,
+                        Objects.toString(spec.timeZone, "UTC"),
+                        one.duration));
     Stream<String> freezes =
         Stream.ofNullable(spec.exclusions)
             .flatMap(List::stream)

@@ -88,22 +88,20 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
     Optional<ObjectNode> tokens = findDue(OWN_KEYS, phase);
     Optional<ObjectNode> authority = findDue(INTERNAL_CA, phase);
     authority.ifPresent(stored -> requireHandedOut(stored, phase));
-    tokens.ifPresent(
-        stored ->
-            change(
-                stored,
-                InstallationKeys.advanceTokens(
-                    phase, key -> text(stored, key), hex(32), base64(random(32))),
-                true));
-    authority.ifPresent(
-        stored ->
-            change(
-                stored,
-                InstallationKeys.advanceAuthority(
-                    phase,
-                    key -> text(stored, key),
-                    () -> CertificateAuthority.create(INTERNAL_CA, now)),
-                true));
+    tokens.ifPresent(stored ->
+        change(
+            stored,
+            InstallationKeys.advanceTokens(
+                phase, key -> text(stored, key), hex(32), base64(random(32))),
+            true));
+    authority.ifPresent(stored ->
+        change(
+            stored,
+            InstallationKeys.advanceAuthority(
+                phase,
+                key -> text(stored, key),
+                () -> CertificateAuthority.create(INTERNAL_CA, now)),
+            true));
     certifyServices();
     said.accept(
         phase == InstallationKeys.Phase.Retire
@@ -118,11 +116,10 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
   private Optional<ObjectNode> findDue(String name, InstallationKeys.Phase phase) {
     ObjectNode stored =
         read(name)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "There is no Secret %s/%s.".formatted(namespace, name),
-                        "Specify the installation's namespace with -n."));
+            .orElseThrow(() ->
+                new Failure(
+                    "There is no Secret %s/%s.".formatted(namespace, name),
+                    "Specify the installation's namespace with -n."));
     String last = text(stored, InstallationKeys.PHASE);
     String reached = last.isEmpty() ? InstallationKeys.Phase.Retire.name() : last;
     if (reached.equals(phase.before().name())) {
@@ -210,10 +207,9 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
       List<String> services) {
     List<String> hosts =
         services.stream()
-            .flatMap(
-                service ->
-                    Stream.of("", "." + namespace, "." + namespace + ".svc")
-                        .map(domain -> service + domain))
+            .flatMap(service ->
+                Stream.of("", "." + namespace, "." + namespace + ".svc")
+                    .map(domain -> service + domain))
             .toList();
     Optional<ObjectNode> stored = read(name);
     if (stored.isPresent()
@@ -245,18 +241,16 @@ public record Installation(ApiClient api, String namespace, Instant now, Consume
   private void secret(String name, Map<String, Supplier<String>> once, Map<String, String> always) {
     Optional<ObjectNode> stored = read(name);
     Map<String, String> missing = new TreeMap<>();
-    once.forEach(
-        (key, value) -> {
-          if (stored.isEmpty() || text(stored.get(), key).isEmpty()) {
-            missing.put(key, value.get());
-          }
-        });
-    always.forEach(
-        (key, value) -> {
-          if (stored.isEmpty() || !text(stored.get(), key).equals(value)) {
-            missing.put(key, value);
-          }
-        });
+    once.forEach((key, value) -> {
+      if (stored.isEmpty() || text(stored.get(), key).isEmpty()) {
+        missing.put(key, value.get());
+      }
+    });
+    always.forEach((key, value) -> {
+      if (stored.isEmpty() || !text(stored.get(), key).equals(value)) {
+        missing.put(key, value);
+      }
+    });
     if (stored.isEmpty()) {
       create(name, "Opaque", missing);
     } else if (!missing.isEmpty()) {

@@ -171,19 +171,18 @@ final class ClusterFiles {
     Optional<ObjectNode> timeline =
         gaps.read(
             "The history of " + scope, () -> client.readTimeline("", level, "", HISTORY_ENTRIES));
-    timeline.ifPresent(
-        found -> {
-          found.path("entries").forEach(entry -> uids.add(entry.at("/object/uid").asText()));
-          String more =
-              "clusterctl describe cluster %s -n %s --history --level %s --limit 2000"
-                  .formatted(scope.cluster(), scope.namespace(), level);
-          if (found.path("metadata").has("continue")) {
-            gaps.add(
-                "Earlier entries of " + file + " of " + scope,
-                "a bundle includes only the newest " + HISTORY_ENTRIES);
-          }
-          archive.addLines(Timeline.render(found, level.equals("status"), more), path(scope, file));
-        });
+    timeline.ifPresent(found -> {
+      found.path("entries").forEach(entry -> uids.add(entry.at("/object/uid").asText()));
+      String more =
+          "clusterctl describe cluster %s -n %s --history --level %s --limit 2000"
+              .formatted(scope.cluster(), scope.namespace(), level);
+      if (found.path("metadata").has("continue")) {
+        gaps.add(
+            "Earlier entries of " + file + " of " + scope,
+            "a bundle includes only the newest " + HISTORY_ENTRIES);
+      }
+      archive.addLines(Timeline.render(found, level.equals("status"), more), path(scope, file));
+    });
     return timeline.isPresent();
   }
 

@@ -104,13 +104,9 @@ final class FleetList {
     TextTable table = new TextTable("NAMESPACE", "NAME", "AVAILABLE", "STATE");
     rows.stream()
         .sorted(Comparator.comparing(Row::need))
-        .forEach(
-            row ->
-                table.add(
-                    row.cluster().namespace(),
-                    row.cluster().cluster(),
-                    row.available(),
-                    row.state()));
+        .forEach(row ->
+            table.add(
+                row.cluster().namespace(), row.cluster().cluster(), row.available(), row.state()));
     return table.lines();
   }
 }

@@ -70,11 +70,10 @@ record JournalFiles(Gaps gaps, BundleArchive archive) {
           process
               .inputReader(StandardCharsets.UTF_8)
               .lines()
-              .map(
-                  line ->
-                      line.length() > LINE_LENGTH
-                          ? "(a line of " + line.length() + " characters)"
-                          : line)
+              .map(line ->
+                  line.length() > LINE_LENGTH
+                      ? "(a line of " + line.length() + " characters)"
+                      : line)
               .toList();
       int exitCode = process.onExit().join().exitValue();
       if (exitCode != 0) {

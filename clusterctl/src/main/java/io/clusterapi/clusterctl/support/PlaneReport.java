@@ -109,12 +109,11 @@ record PlaneReport(JsonNode answer) {
 
   private Stream<ObjectNode> collect(String field) {
     return services().stream()
-        .flatMap(
-            service ->
-                service
-                    .path(field)
-                    .valueStream()
-                    .map(item -> ((ObjectNode) item).put("service", nameOf(service))));
+        .flatMap(service ->
+            service
+                .path(field)
+                .valueStream()
+                .map(item -> ((ObjectNode) item).put("service", nameOf(service))));
   }
 
   /** Such as {@code 0.7.0, feature level 3}. During an upgrade the services have several. */
@@ -187,11 +186,10 @@ record PlaneReport(JsonNode answer) {
         .path("checks")
         .valueStream()
         .filter(check -> !check.path("status").asText().equals(Diagnostics.UP))
-        .map(
-            check ->
-                Stream.concat(Stream.of(check.path("name")), check.path("data").valueStream())
-                    .map(JsonNode::asText)
-                    .collect(Collectors.joining(": ")))
+        .map(check ->
+            Stream.concat(Stream.of(check.path("name")), check.path("data").valueStream())
+                .map(JsonNode::asText)
+                .collect(Collectors.joining(": ")))
         .collect(Collectors.joining("; "));
   }
 

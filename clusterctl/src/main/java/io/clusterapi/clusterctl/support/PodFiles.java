@@ -42,11 +42,8 @@ record PodFiles(ApiClient api, Gaps gaps, BundleArchive archive) {
     return pods.stream()
         .filter(pod -> !pod.at("/status/phase").asText().equals("Succeeded"))
         .filter(pod -> !isReady(pod) || countRestarts(pod) > 0)
-        .map(
-            pod ->
-                nameOf(pod)
-                    + (isReady(pod) ? " has restarted: " : " is not ready: ")
-                    + describe(pod))
+        .map(pod ->
+            nameOf(pod) + (isReady(pod) ? " has restarted: " : " is not ready: ") + describe(pod))
         .toList();
   }
 
@@ -59,11 +56,8 @@ record PodFiles(ApiClient api, Gaps gaps, BundleArchive archive) {
   private void addLogs(List<ObjectNode> pods) {
     List<ObjectNode> services =
         pods.stream()
-            .filter(
-                pod ->
-                    pod.at("/metadata/labels/app.kubernetes.io~1component")
-                        .asText()
-                        .equals("service"))
+            .filter(pod ->
+                pod.at("/metadata/labels/app.kubernetes.io~1component").asText().equals("service"))
             .sorted(Comparator.comparing(PodFiles::isReady))
             .toList();
     if (services.size() > MOST_PODS_WITH_LOGS) {

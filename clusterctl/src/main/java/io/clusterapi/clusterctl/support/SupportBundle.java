@@ -47,7 +47,8 @@ public final class SupportBundle {
         pods.txt, logs/    in a bundle of a whole management plane on Kubernetes: its Pods and logs
         units.txt, logs/   the same on the server of an installation: its systemd units, and those logs
         clusters/          for each cluster: describe.txt, objects.yaml and its history
-      The bundle hides secrets, and free text in specs. It shows names, IDs and addresses."""
+      The bundle hides secrets, and free text in specs. It shows names, IDs and addresses.\
+      """
           .lines()
           .toList();
 

@@ -114,13 +114,12 @@ public final class Template {
       Node.Use outer, List<Node> argument, Map<String, Variable> found) {
     Map<String, Variable> inner = new TreeMap<>();
     collect(argument, inner);
-    inner.forEach(
-        (name, variable) ->
-            found.putIfAbsent(
-                name,
-                isDefault(outer) && variable.required()
-                    ? new Variable(name, Optional.of(""))
-                    : variable));
+    inner.forEach((name, variable) ->
+        found.putIfAbsent(
+            name,
+            isDefault(outer) && variable.required()
+                ? new Variable(name, Optional.of(""))
+                : variable));
   }
 
   private static Optional<String> defaultOf(Node.Use use) {

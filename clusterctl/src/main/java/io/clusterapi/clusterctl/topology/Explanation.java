@@ -55,17 +55,16 @@ public final class Explanation {
         .plan()
         .upgrade()
         .workers()
-        .forEach(
-            (workers, step) -> {
-              if (step.waits()) {
-                lines.add(
-                    0,
-                    workers
-                        + " is omitted from this explanation, because that worker group is still at version "
-                        + step.version()
-                        + ", waiting to be upgraded.");
-              }
-            });
+        .forEach((workers, step) -> {
+          if (step.waits()) {
+            lines.add(
+                0,
+                workers
+                    + " is omitted from this explanation, because that worker group is still at version "
+                    + step.version()
+                    + ", waiting to be upgraded.");
+          }
+        });
     if (lines.all().isEmpty()) {
       throw new Failure(
           "No object of the cluster " + name + " has a value for " + query + ".",
@@ -87,19 +86,18 @@ public final class Explanation {
     Origins origins =
         new Origins(planned.cluster(), planned.clusterClass(), planned.plan(), object);
     lines.add(0, object.path("kind").asText() + " " + object.at("/metadata/name").asText());
-    values.forEach(
-        (path, value) -> {
-          JsonNode now = live.getOrDefault(path, MissingNode.getInstance());
-          boolean same = now.toString().equals(value.toString());
-          lines.add(
-              2,
-              path
-                  + ": "
-                  + Lines.value(value, now)
-                  + (same ? "" : "; the stored value is " + Lines.value(now, value)));
-          origins
-              .of(path)
-              .forEach(one -> lines.add(4, "%-8s  %s".formatted(one.source(), one.detail())));
-        });
+    values.forEach((path, value) -> {
+      JsonNode now = live.getOrDefault(path, MissingNode.getInstance());
+      boolean same = now.toString().equals(value.toString());
+      lines.add(
+          2,
+          path
+              + ": "
+              + Lines.value(value, now)
+              + (same ? "" : "; the stored value is " + Lines.value(now, value)));
+      origins
+          .of(path)
+          .forEach(one -> lines.add(4, "%-8s  %s".formatted(one.source(), one.detail())));
+    });
   }
 }

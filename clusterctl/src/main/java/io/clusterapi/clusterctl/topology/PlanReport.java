@@ -89,14 +89,12 @@ public final class PlanReport {
     }
     upgrade
         .workers()
-        .forEach(
-            (name, step) -> {
-              if (step.waits()) {
-                lines.add(
-                    2,
-                    "hold " + name + " at " + step.version() + ": only its health check changes");
-              }
-            });
+        .forEach((name, step) -> {
+          if (step.waits()) {
+            lines.add(
+                2, "hold " + name + " at " + step.version() + ": only its health check changes");
+          }
+        });
   }
 
   private void change(PlannedCluster planned, TopologyChange change) {

@@ -100,11 +100,10 @@ public record ClusterObjects(
       var deployments =
           reads.start(() -> api.list(CORE, "MachineDeployment", namespace, selector).items());
       var pools =
-          reads.start(
-              () ->
-                  api.typeInGroup("cluster.x-k8s.io", "MachinePool")
-                      .map(_ -> api.list(CORE, "MachinePool", namespace, selector).items())
-                      .orElse(List.of()));
+          reads.start(() ->
+              api.typeInGroup("cluster.x-k8s.io", "MachinePool")
+                  .map(_ -> api.list(CORE, "MachinePool", namespace, selector).items())
+                  .orElse(List.of()));
       var sets = reads.start(() -> api.list(CORE, "MachineSet", namespace, selector).items());
       var resourceSets = reads.start(() -> readIfAllowed(() -> resourceSets(api, namespace, name)));
       var attached = reads.start(() -> listAttached(api, namespace, selector, cluster));
@@ -158,18 +157,17 @@ public record ClusterObjects(
             .toList();
     return ofKind(sorted, "Cluster").stream()
         .findFirst()
-        .map(
-            cluster ->
-                new ClusterObjects(
-                    cluster,
-                    find(sorted, cluster.at("/spec/infrastructureRef")),
-                    find(sorted, cluster.at("/spec/controlPlaneRef")),
-                    ofKind(sorted, "MachineDeployment"),
-                    ofKind(sorted, "MachinePool"),
-                    ofKind(sorted, "MachineSet"),
-                    ofKind(sorted, "Machine"),
-                    sorted,
-                    resourceSets));
+        .map(cluster ->
+            new ClusterObjects(
+                cluster,
+                find(sorted, cluster.at("/spec/infrastructureRef")),
+                find(sorted, cluster.at("/spec/controlPlaneRef")),
+                ofKind(sorted, "MachineDeployment"),
+                ofKind(sorted, "MachinePool"),
+                ofKind(sorted, "MachineSet"),
+                ofKind(sorted, "Machine"),
+                sorted,
+                resourceSets));
   }
 
   static List<ObjectNode> ofKind(List<ObjectNode> objects, String kind) {
@@ -200,10 +198,9 @@ public record ClusterObjects(
 
   private static Optional<ObjectNode> find(List<ObjectNode> objects, JsonNode reference) {
     return objects.stream()
-        .filter(
-            object ->
-                object.path("kind").asText().equals(reference.path("kind").asText())
-                    && Rows.name(object).equals(reference.path("name").asText()))
+        .filter(object ->
+            object.path("kind").asText().equals(reference.path("kind").asText())
+                && Rows.name(object).equals(reference.path("name").asText()))
         .findFirst();
   }
 
@@ -224,22 +221,17 @@ public record ClusterObjects(
       return listIfAllowed(api, api.typeInGroup(Groups.IPAM, ADDRESS_CLAIM), namespace, selector);
     }
     return ManagedService.attachedTo(cluster).stream()
-        .flatMap(
-            kind ->
-                listIfAllowed(
-                    api, api.typeInGroup(Groups.INFRASTRUCTURE, kind), namespace, selector)
-                    .stream())
+        .flatMap(kind ->
+            listIfAllowed(api, api.typeInGroup(Groups.INFRASTRUCTURE, kind), namespace, selector)
+                .stream())
         .toList();
   }
 
   static List<ObjectNode> listIfAllowed(
       ApiClient api, Optional<ResourceType> type, String namespace, String selector) {
-    return readIfAllowed(
-        () ->
-            type.map(
-                    found ->
-                        api.list(found.apiVersion(), found.kind(), namespace, selector).items())
-                .orElse(List.of()));
+    return readIfAllowed(() ->
+        type.map(found -> api.list(found.apiVersion(), found.kind(), namespace, selector).items())
+            .orElse(List.of()));
   }
 
   private static <T> List<T> readIfAllowed(Supplier<List<T>> read) {
@@ -277,11 +269,10 @@ public record ClusterObjects(
     for (JsonNode reference : kinds.values()) {
       String kind = reference.path("kind").asText();
       lists.add(
-          reads.start(
-              () ->
-                  api.typeInGroup(reference.path("apiGroup").asText(), kind)
-                      .map(type -> perMachine.list(type.apiVersion(), kind))
-                      .orElse(List.of())));
+          reads.start(() ->
+              api.typeInGroup(reference.path("apiGroup").asText(), kind)
+                  .map(type -> perMachine.list(type.apiVersion(), kind))
+                  .orElse(List.of())));
     }
     return lists.stream().flatMap(list -> Reads.result(list).stream()).toList();
   }
@@ -290,11 +281,10 @@ public record ClusterObjects(
     List<String> names = new ArrayList<>();
     api.typeInGroup("addons.cluster.x-k8s.io", "ClusterResourceSetBinding")
         .flatMap(type -> api.get(type.apiVersion(), type.kind(), namespace, name))
-        .ifPresent(
-            binding ->
-                binding
-                    .at("/spec/bindings")
-                    .forEach(entry -> names.add(entry.path("clusterResourceSetName").asText())));
+        .ifPresent(binding ->
+            binding
+                .at("/spec/bindings")
+                .forEach(entry -> names.add(entry.path("clusterResourceSetName").asText())));
     return List.copyOf(names);
   }
 }

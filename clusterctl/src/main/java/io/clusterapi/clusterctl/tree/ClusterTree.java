@@ -50,10 +50,9 @@ public final class ClusterTree {
     this.setsByOwner = byController(objects.machineSets());
     objects
         .referenced()
-        .forEach(
-            object ->
-                byKindAndName.putIfAbsent(
-                    List.of(object.path("kind").asText(), Rows.name(object)), object));
+        .forEach(object ->
+            byKindAndName.putIfAbsent(
+                List.of(object.path("kind").asText(), Rows.name(object)), object));
     this.filter = new ConditionFilter(options.showConditions());
   }
 
@@ -106,12 +105,11 @@ public final class ClusterTree {
                 objects.machines(),
                 objects.referenced())
             .flatMap(List::stream)
-            .flatMap(
-                object ->
-                    Rows.condition(object, Publication.TYPE)
-                        .filter(found -> Publication.TOO_LARGE.equals(found.getReason()))
-                        .map(found -> leaf(object, found))
-                        .stream())
+            .flatMap(object ->
+                Rows.condition(object, Publication.TYPE)
+                    .filter(found -> Publication.TOO_LARGE.equals(found.getReason()))
+                    .map(found -> leaf(object, found))
+                    .stream())
             .distinct()
             .limit(MOST_LINES)
             .toList();
@@ -298,11 +296,10 @@ public final class ClusterTree {
   private static String count(List<ObjectNode> machines, String type) {
     long matching =
         machines.stream()
-            .filter(
-                machine ->
-                    Rows.condition(machine, type)
-                        .map(found -> "True".equals(found.getStatus()))
-                        .orElse(false))
+            .filter(machine ->
+                Rows.condition(machine, type)
+                    .map(found -> "True".equals(found.getStatus()))
+                    .orElse(false))
             .count();
     return Long.toString(matching);
   }
@@ -361,19 +358,18 @@ public final class ClusterTree {
   private List<TreeNode> references(String kind, List<String> names) {
     String namespace = objects.cluster().path("metadata").path("namespace").asText("");
     return names.stream()
-        .map(
-            name ->
-                new TreeNode(
-                    kind,
-                    namespace,
-                    name,
-                    kind + " " + namespace + "/" + name,
-                    false,
-                    Counters.NONE,
-                    Optional.empty(),
-                    "",
-                    List.of(),
-                    List.of()))
+        .map(name ->
+            new TreeNode(
+                kind,
+                namespace,
+                name,
+                kind + " " + namespace + "/" + name,
+                false,
+                Counters.NONE,
+                Optional.empty(),
+                "",
+                List.of(),
+                List.of()))
         .toList();
   }
 

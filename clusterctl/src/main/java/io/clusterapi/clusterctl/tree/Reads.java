@@ -10,12 +10,11 @@ import java.util.concurrent.Future;
 /** Concurrent reads of the API: ten of them take little longer than one. */
 final class Reads implements AutoCloseable {
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          work -> {
-            Thread thread = new Thread(work, "read");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(work, "read");
+        thread.setDaemon(true);
+        return thread;
+      });
 
   <T> Future<T> start(Callable<T> read) {
     return threads.submit(read);

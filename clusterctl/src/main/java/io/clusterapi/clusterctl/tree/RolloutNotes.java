@@ -35,10 +35,9 @@ final class RolloutNotes {
             .stream()
             .flatMap(check -> check.at("/status/findings").valueStream())
             .map(one -> Mapper.value(one, UpgradeFinding.class))
-            .filter(
-                one ->
-                    (one.blocks() || UpgradeFinding.WARNING.equals(one.result))
-                        && !Boolean.TRUE.equals(one.waived))
+            .filter(one ->
+                (one.blocks() || UpgradeFinding.WARNING.equals(one.result))
+                    && !Boolean.TRUE.equals(one.waived))
             .toList();
   }
 

@@ -42,15 +42,10 @@ public final class Safeguards {
     try (Reads reads = new Reads()) {
       var lists =
           KINDS.stream()
-              .map(
-                  kind ->
-                      reads.start(
-                          () ->
-                              ClusterObjects.listIfAllowed(
-                                  api,
-                                  api.type(OperationObjects.API_VERSION, kind),
-                                  namespace,
-                                  selector)))
+              .map(kind ->
+                  reads.start(() ->
+                      ClusterObjects.listIfAllowed(
+                          api, api.type(OperationObjects.API_VERSION, kind), namespace, selector)))
               .toList();
       List<ObjectNode> related =
           new ArrayList<>(RolloutNotes.fetchPolicies(api, objects.cluster()));
@@ -73,30 +68,27 @@ public final class Safeguards {
     ClusterObjects.ofKind(related, "DeletionRequest").stream()
         .filter(
             request -> request.at("/spec/clusterUID").equals(objects.cluster().at("/metadata/uid")))
-        .forEach(
-            request ->
-                fill(facts.withArray("/deletions").addObject(), request)
-                    .put("deleteAt", request.at("/status/deleteAt").asText()));
+        .forEach(request ->
+            fill(facts.withArray("/deletions").addObject(), request)
+                .put("deleteAt", request.at("/status/deleteAt").asText()));
     List<ObjectNode> snapshots =
         ClusterObjects.ofKind(related, "EtcdSnapshot").stream()
             .filter(one -> OperationObjects.isOf(one, objects.cluster()))
             .toList();
     OperationObjects.findNewest(snapshots)
-        .ifPresent(
-            newest ->
-                facts
-                    .putObject("newestSnapshot")
-                    .put("name", Rows.name(newest))
-                    .put("takenAt", OperationObjects.takenAt(newest).toString()));
+        .ifPresent(newest ->
+            facts
+                .putObject("newestSnapshot")
+                .put("name", Rows.name(newest))
+                .put("takenAt", OperationObjects.takenAt(newest).toString()));
     findProblem(snapshots).ifPresent(problem -> facts.put("snapshotProblem", problem));
     findUnmet(CertificateRenewal.CONDITION)
         .ifPresent(problem -> facts.put("certificateProblem", problem));
     related.stream()
-        .filter(
-            one ->
-                OperationObjects.isRunningRestore(one)
-                    || (one.path("kind").asText().equals("EtcdRestore")
-                        && OperationObjects.isHeld(one)))
+        .filter(one ->
+            OperationObjects.isRunningRestore(one)
+                || (one.path("kind").asText().equals("EtcdRestore")
+                    && OperationObjects.isHeld(one)))
         .forEach(restore -> fill(facts.withArray("/restores").addObject(), restore));
     related.stream()
         .filter(OperationObjects::isUnfinishedRotation)
@@ -161,18 +153,13 @@ public final class Safeguards {
   /** A schedule reports on the control plane. Without one, the last snapshot tells. */
   private Optional<String> findProblem(List<ObjectNode> snapshots) {
     return findUnmet("EtcdSnapshotsCurrent")
-        .or(
-            () ->
-                snapshots.stream()
-                    .filter(one -> !one.path("spec").has("storedID"))
-                    .max(OperationObjects.OLDEST_FIRST)
-                    .filter(last -> OperationObjects.progress(last).isStalled())
-                    .map(
-                        last ->
-                            "snapshot "
-                                + Rows.name(last)
-                                + ", "
-                                + OperationObjects.describe(last)));
+        .or(() ->
+            snapshots.stream()
+                .filter(one -> !one.path("spec").has("storedID"))
+                .max(OperationObjects.OLDEST_FIRST)
+                .filter(last -> OperationObjects.progress(last).isStalled())
+                .map(last ->
+                    "snapshot " + Rows.name(last) + ", " + OperationObjects.describe(last)));
   }
 
   private static ObjectNode fill(ObjectNode fact, ObjectNode object) {

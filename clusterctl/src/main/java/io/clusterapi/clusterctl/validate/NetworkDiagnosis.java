@@ -87,11 +87,10 @@ record NetworkDiagnosis(List<PodStatus> servers, List<PodStatus> clients, boolea
 
   private List<String> failedPaths(String probe) {
     return clients.stream()
-        .flatMap(
-            client ->
-                servers.stream()
-                    .filter(server -> !passed(client, probe + " " + server.address()))
-                    .map(server -> "from %s to %s".formatted(client.node(), server.node())))
+        .flatMap(client ->
+            servers.stream()
+                .filter(server -> !passed(client, probe + " " + server.address()))
+                .map(server -> "from %s to %s".formatted(client.node(), server.node())))
         .toList();
   }
 

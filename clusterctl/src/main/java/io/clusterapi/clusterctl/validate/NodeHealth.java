@@ -97,12 +97,9 @@ record NodeHealth(List<JsonNode> nodes) {
     return Stream.of("MemoryPressure", "DiskPressure", "PIDPressure")
         .filter(type -> StatusConditions.isTrue(node, type))
         .findFirst()
-        .flatMap(
-            type ->
-                problem(
-                    node,
-                    "reports " + type,
-                    "The Node is overloaded. Use a larger instance or disk."));
+        .flatMap(type ->
+            problem(
+                node, "reports " + type, "The Node is overloaded. Use a larger instance or disk."));
   }
 
   private static Optional<TestResult> problem(JsonNode node, String found, String cause) {
@@ -151,11 +148,8 @@ record NodeHealth(List<JsonNode> nodes) {
             .values();
     return IntStream.range(0, limit)
         .boxed()
-        .flatMap(
-            round ->
-                groups.stream()
-                    .filter(group -> round < group.size())
-                    .map(group -> group.get(round)))
+        .flatMap(round ->
+            groups.stream().filter(group -> round < group.size()).map(group -> group.get(round)))
         .limit(limit)
         .toList();
   }
@@ -165,9 +159,8 @@ record NodeHealth(List<JsonNode> nodes) {
         && !node.at("/status/nodeInfo/operatingSystem").asText().equals("windows")
         && node.at("/spec/taints")
             .valueStream()
-            .allMatch(
-                taint ->
-                    taint.path("effect").asText().equals("PreferNoSchedule")
-                        || TOLERATED.contains(taint.path("key").asText()));
+            .allMatch(taint ->
+                taint.path("effect").asText().equals("PreferNoSchedule")
+                    || TOLERATED.contains(taint.path("key").asText()));
   }
 }

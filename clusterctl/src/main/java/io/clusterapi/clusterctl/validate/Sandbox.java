@@ -90,22 +90,19 @@ final class Sandbox {
           .put("name", TestManifests.OWNER)
           .put("uid", ownerUid);
     }
-    return waiter.retry(
-        () -> {
-          api.create(manifest);
-          return read(manifest);
-        });
+    return waiter.retry(() -> {
+      api.create(manifest);
+      return read(manifest);
+    });
   }
 
   JsonNode read(JsonNode object) {
     String kind = object.path("kind").asText();
     return api.get(object.path("apiVersion").asText(), kind, name, MachineGroup.nameOf(object))
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "%s %s was deleted during the test."
-                        .formatted(kind, MachineGroup.nameOf(object)),
-                    ""));
+        .orElseThrow(() ->
+            new Failure(
+                "%s %s was deleted during the test.".formatted(kind, MachineGroup.nameOf(object)),
+                ""));
   }
 
   /** Creates Pods, and waits until each has reached the goal or has ended. */

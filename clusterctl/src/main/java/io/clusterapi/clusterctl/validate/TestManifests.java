@@ -123,9 +123,8 @@ record TestManifests(String namespace, String image) {
     container.putArray("command").add("sh").add("-c").add(script);
     container.putArray("env").addObject().put("name", "MARKER").put("value", namespace);
     if (tolerant) {
-      NodeHealth.TOLERATED.forEach(
-          key ->
-              spec.withArray("/tolerations").addObject().put("key", key).put("operator", "Exists"));
+      NodeHealth.TOLERATED.forEach(key ->
+          spec.withArray("/tolerations").addObject().put("key", key).put("operator", "Exists"));
     }
     return object("v1", "Pod", name).set("spec", spec);
   }

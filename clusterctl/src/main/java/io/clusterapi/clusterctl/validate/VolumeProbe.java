@@ -20,11 +20,10 @@ record VolumeProbe(ApiClient api, Sandbox sandbox) {
   TestResult run(String wanted, boolean tolerant) {
     Optional<ObjectNode> found =
         api.list("storage.k8s.io/v1", "StorageClass", "").items().stream()
-            .filter(
-                one ->
-                    wanted.isEmpty()
-                        ? one.at(IS_DEFAULT).asBoolean()
-                        : MachineGroup.nameOf(one).equals(wanted))
+            .filter(one ->
+                wanted.isEmpty()
+                    ? one.at(IS_DEFAULT).asBoolean()
+                    : MachineGroup.nameOf(one).equals(wanted))
             .max(Comparator.comparing(one -> one.at("/metadata/creationTimestamp").asText()));
     if (found.isEmpty()) {
       return wanted.isEmpty()

@@ -26,12 +26,10 @@ public record ApiWaitSource(ApiClient api, List<ObjectNode> known, Set<String> c
   public Optional<ObjectNode> find(String group, String kind, String namespace, String name) {
     return WaitSource.of(known)
         .find(group, kind, namespace, name)
-        .or(
-            () ->
-                read(
-                    () ->
-                        api.typeInGroup(group, kind)
-                            .flatMap(type -> api.get(type.apiVersion(), kind, namespace, name))));
+        .or(() ->
+            read(() ->
+                api.typeInGroup(group, kind)
+                    .flatMap(type -> api.get(type.apiVersion(), kind, namespace, name))));
   }
 
   @Override
@@ -39,11 +37,10 @@ public record ApiWaitSource(ApiClient api, List<ObjectNode> known, Set<String> c
     if (complete.contains(kind)) {
       return WaitSource.of(known).list(group, kind, namespace, selector);
     }
-    return read(
-        () ->
-            api.typeInGroup(group, kind)
-                .map(type -> api.list(type.apiVersion(), kind, namespace, selector).items())
-                .orElse(List.of()))
+    return read(() ->
+        api.typeInGroup(group, kind)
+            .map(type -> api.list(type.apiVersion(), kind, namespace, selector).items())
+            .orElse(List.of()))
         .stream();
   }
 

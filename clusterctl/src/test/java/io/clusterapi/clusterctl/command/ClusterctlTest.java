@@ -89,10 +89,8 @@ class ClusterctlTest extends CommandTest {
     CompletableFuture<Integer> code =
         Background.supply(() -> run("describe", "cluster", "demo", "--watch"));
     await()
-        .until(
-            () ->
-                server.requests.stream()
-                    .anyMatch(request -> request.contains("clusters?watch=true")));
+        .until(() ->
+            server.requests.stream().anyMatch(request -> request.contains("clusters?watch=true")));
 
     server.remove(CLUSTER);
 
@@ -150,10 +148,9 @@ class ClusterctlTest extends CommandTest {
     putReadyCluster();
     CompletableFuture<Integer> code = Background.supply(() -> run("delete", "cluster", "demo"));
     await()
-        .until(
-            () ->
-                server.object(CLUSTER) != null
-                    && server.object(CLUSTER).path("metadata").has("deletionTimestamp"));
+        .until(() ->
+            server.object(CLUSTER) != null
+                && server.object(CLUSTER).path("metadata").has("deletionTimestamp"));
     ObjectNode leaving = server.object(CLUSTER).deepCopy();
     leaving
         .withObjectProperty("status")
@@ -195,10 +192,8 @@ class ClusterctlTest extends CommandTest {
 
     assertThat(run("delete", "cluster", "demo", "--timeout", "0")).isEqualTo(1);
     assertThat(List.of(out.toString(), err.toString()))
-        .allSatisfy(
-            text ->
-                assertThat(text)
-                    .contains("AWSCluster demo", "Unauthorized: the key has expired\n"));
+        .allSatisfy(text ->
+            assertThat(text).contains("AWSCluster demo", "Unauthorized: the key has expired\n"));
   }
 
   @Test

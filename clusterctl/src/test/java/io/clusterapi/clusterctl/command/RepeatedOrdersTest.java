@@ -316,7 +316,10 @@ class RepeatedOrdersTest extends CommandTest {
 
   /** Leaves the first order as a killed command does. */
   private void loseTheResult() {
-    set(orders().getFirst(), "/metadata/annotations", Receipts.ANNOTATION + ": " + Receipts.PENDING);
+    set(
+        orders().getFirst(),
+        "/metadata/annotations",
+        Receipts.ANNOTATION + ": " + Receipts.PENDING);
   }
 
   private void breakControlPlane(String message) {

@@ -70,8 +70,7 @@ class BuiltInTemplatesTest {
             BuiltInTemplates.read("azure", flavor),
             new ClusterRequest("demo", "team", Optional.empty(), Optional.empty(), Optional.of(2)),
             name ->
-                Optional.of("given")
-                    .filter(_ -> name.matches("AZURE_(LOCATION|.*_ID|.*_SECRET)")));
+                Optional.of("given").filter(_ -> name.matches("AZURE_(LOCATION|.*_ID|.*_SECRET)")));
 
     objects.forEach(BuiltInTemplatesTest::isAdmittedAsItIs);
     assertThat(BuiltInTemplates.readGaps("azure", flavor).toString())
@@ -93,13 +92,12 @@ class BuiltInTemplatesTest {
         .anyMatch(one -> one.at("/spec/networkSpec/apiServerLB/type").asText().equals("Internal"))
         .filteredOn(one -> one.path("kind").asText().equals("KubeadmControlPlane"))
         .singleElement()
-        .satisfies(
-            plane -> {
-              assertThat(plane.at("/spec/kubeadmConfigSpec/preKubeadmCommands/0").asText())
-                  .contains("/run/kubeadm/kubeadm.yaml", entry);
-              assertThat(plane.at("/spec/kubeadmConfigSpec/postKubeadmCommands/0").asText())
-                  .contains("/run/kubeadm/kubeadm-join-config.yaml", entry);
-            });
+        .satisfies(plane -> {
+          assertThat(plane.at("/spec/kubeadmConfigSpec/preKubeadmCommands/0").asText())
+              .contains("/run/kubeadm/kubeadm.yaml", entry);
+          assertThat(plane.at("/spec/kubeadmConfigSpec/postKubeadmCommands/0").asText())
+              .contains("/run/kubeadm/kubeadm-join-config.yaml", entry);
+        });
   }
 
   private static void isAdmittedAsItIs(String provider, Map<String, String> values) {

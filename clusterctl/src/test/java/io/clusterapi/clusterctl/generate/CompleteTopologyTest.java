@@ -70,10 +70,8 @@ class CompleteTopologyTest {
             "/spec/checks",
             "AWSCluster",
             "/spec/network")
-        .forEach(
-            (kinds, path) ->
-                assertThat(select(planned, kinds, path))
-                    .hasSameElementsAs(select(plain, kinds, path)));
+        .forEach((kinds, path) ->
+            assertThat(select(planned, kinds, path)).hasSameElementsAs(select(plain, kinds, path)));
     assertThat(select(planned, "MachineHealthCheck", "/spec")).hasSize(2);
     assertThat(
             select(planned, "KubeadmControlPlane", "/spec/rollout/before/certificatesExpiryDays"))
@@ -168,12 +166,8 @@ class CompleteTopologyTest {
   private static List<JsonNode> select(List<ObjectNode> objects, String kinds, String path) {
     return objects.stream()
         .filter(object -> object.path("kind").asText().matches(kinds))
-        .map(
-            object ->
-                admit(object)
-                    .at(path)
-                    .toString()
-                    .replaceAll("demo-[\\w-]+-azure-json", "azure-json"))
+        .map(object ->
+            admit(object).at(path).toString().replaceAll("demo-[\\w-]+-azure-json", "azure-json"))
         .map(text -> Manifests.value(text, Limits.DEFAULT))
         .toList();
   }

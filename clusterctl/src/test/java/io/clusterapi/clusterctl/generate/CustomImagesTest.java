@@ -200,22 +200,20 @@ class CustomImagesTest {
     stored.addAll(planned.plan().apply());
     stored.stream()
         .filter(object -> isKind(object, "KubeadmControlPlane"))
-        .forEach(
-            plane ->
-                plane
-                    .putObject("status")
-                    .put("version", OLD)
-                    .putObject("initialization")
-                    .put("controlPlaneInitialized", true));
+        .forEach(plane ->
+            plane
+                .putObject("status")
+                .put("version", OLD)
+                .putObject("initialization")
+                .put("controlPlaneInitialized", true));
   }
 
   private List<String> plannedImages() {
     return plannedTemplates().stream()
-        .map(
-            template ->
-                ProviderCatalog.machineSpec(template)
-                    .at(ProviderCatalog.findPinnedImage(template).orElseThrow())
-                    .asText())
+        .map(template ->
+            ProviderCatalog.machineSpec(template)
+                .at(ProviderCatalog.findPinnedImage(template).orElseThrow())
+                .asText())
         .toList();
   }
 

@@ -9,9 +9,7 @@ class ForeignRightsTest {
   @Test
   void theAccountsAndRolesOfAProviderGoToTheHost() {
     assertThat(AccessKinds.ALL)
-        .noneMatch(
-            kind ->
-                ForeignProviders.isOfGateway(
-                    ObjectId.own(kind.apiVersion(), kind.kind(), "manager")));
+        .noneMatch(kind ->
+            ForeignProviders.isOfGateway(ObjectId.own(kind.apiVersion(), kind.kind(), "manager")));
   }
 }

@@ -17,11 +17,10 @@ class UnpublishedImagesTest {
   void withoutARepositoryOnlyTheServersImagesArePulled() {
     assertThat(containers())
         .hasSizeGreaterThan(10)
-        .allSatisfy(
-            container ->
-                assertThat(container.path("imagePullPolicy").asText().equals("Never"))
-                    .as("%s is never pulled", container.path("image"))
-                    .isEqualTo(container.path("image").asText().startsWith("clusterapi/")));
+        .allSatisfy(container ->
+            assertThat(container.path("imagePullPolicy").asText().equals("Never"))
+                .as("%s is never pulled", container.path("image"))
+                .isEqualTo(container.path("image").asText().startsWith("clusterapi/")));
   }
 
   @Test

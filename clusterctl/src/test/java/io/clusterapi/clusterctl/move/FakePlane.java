@@ -110,11 +110,10 @@ final class FakePlane {
 
   boolean actsOn(String cluster) {
     return services.values().stream()
-        .anyMatch(
-            service ->
-                service.open().isEmpty()
-                    && service.items.values().stream()
-                        .anyMatch(item -> item.entry().cluster().equals(cluster)));
+        .anyMatch(service ->
+            service.open().isEmpty()
+                && service.items.values().stream()
+                    .anyMatch(item -> item.entry().cluster().equals(cluster)));
   }
 
   boolean standsStill() {

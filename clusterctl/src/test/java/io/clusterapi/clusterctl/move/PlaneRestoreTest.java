@@ -113,11 +113,10 @@ class PlaneRestoreTest {
         return;
       } catch (Killed _) {
         assertThat(target.services.values())
-            .allMatch(
-                service ->
-                    service.state("").move() != null
-                        || service.list("team").isEmpty()
-                        || !service.backups().held().isEmpty());
+            .allMatch(service ->
+                service.state("").move() != null
+                    || service.list("team").isEmpty()
+                    || !service.backups().held().isEmpty());
       }
       restore();
       assertThat(target.items()).isEqualTo(source.items());
@@ -491,17 +490,16 @@ class PlaneRestoreTest {
   private Set<String> adoptAll() {
     Set<String> stored = new HashSet<>();
     YoungerHost.Node node = new YoungerHost.Node("node", "i-2", "v1.35.3", false, true, "");
-    target.services.forEach(
-        (owner, service) -> {
-          service.backups().examination = adoption -> adoption.examine(host -> host.with(node));
-          service.backups().onAdoption =
-              _ -> {
-                stored.add(owner.id());
-                if (owner.equals(AWS)) {
-                  providerKnows("team/web", "i-2", "i-2");
-                }
-              };
-        });
+    target.services.forEach((owner, service) -> {
+      service.backups().examination = adoption -> adoption.examine(host -> host.with(node));
+      service.backups().onAdoption =
+          _ -> {
+            stored.add(owner.id());
+            if (owner.equals(AWS)) {
+              providerKnows("team/web", "i-2", "i-2");
+            }
+          };
+    });
     return stored;
   }
 }

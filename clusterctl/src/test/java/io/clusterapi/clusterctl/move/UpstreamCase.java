@@ -67,9 +67,8 @@ final class UpstreamCase {
 
   ObjectNode get(String kind, String name) {
     return objects.stream()
-        .filter(
-            object ->
-                MovingObjects.kind(object).equals(kind) && MovingObjects.name(object).equals(name))
+        .filter(object ->
+            MovingObjects.kind(object).equals(kind) && MovingObjects.name(object).equals(name))
         .findFirst()
         .orElseThrow();
   }

@@ -149,7 +149,11 @@ class UpstreamMoverTest {
               "42000000-0000-0000-0000-000000000002 vcenter.example.internal");
     } else if (cloud.equals("aws")) {
       assertThat(
-              files.ofKind("AWSCluster").getFirst().at("/spec/controlPlaneLoadBalancer/name").asText())
+              files
+                  .ofKind("AWSCluster")
+                  .getFirst()
+                  .at("/spec/controlPlaneLoadBalancer/name")
+                  .asText())
           .endsWith("-k8s");
     }
   }
@@ -358,10 +362,9 @@ class UpstreamMoverTest {
     assertThat(target.keys())
         .contains("Cluster team/web", "Secret team/web-ca", "Secret team/audit")
         .doesNotContain("Cluster team/shop");
-    assertThatThrownBy(
-            () ->
-                new Mover(printed::append, false, List.of("team/sohp"))
-                    .move(plane.plane(), target.plane(), TEAM))
+    assertThatThrownBy(() ->
+            new Mover(printed::append, false, List.of("team/sohp"))
+                .move(plane.plane(), target.plane(), TEAM))
         .hasMessageContaining("has no Cluster team/sohp");
   }
 

@@ -125,13 +125,12 @@ final class DescribedCluster {
   }
 
   private static void merge(ObjectNode target, JsonNode fields) {
-    fields.forEachEntry(
-        (name, value) -> {
-          if (value.isObject()) {
-            merge(target.withObjectProperty(name), value);
-          } else {
-            target.set(name, value);
-          }
-        });
+    fields.forEachEntry((name, value) -> {
+      if (value.isObject()) {
+        merge(target.withObjectProperty(name), value);
+      } else {
+        target.set(name, value);
+      }
+    });
   }
 }

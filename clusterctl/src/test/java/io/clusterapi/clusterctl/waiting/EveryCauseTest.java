@@ -108,15 +108,14 @@ class EveryCauseTest extends CommandTest {
   void theHistoryKeepsTheFieldsThatDecideTheCause(Cause cause) {
     Map<String, ObjectNode> objects = build(findCase(cause));
     objects.get("Cluster/demo").withObject("/metadata").put("uid", "1234");
-    objects.replaceAll(
-        (key, object) -> {
-          if (key.matches("(Cluster|RolloutPolicy|MaintenanceWindow)/.*")) {
-            return object;
-          }
-          // Admission gives each order this field.
-          object.withObject("/spec").put("clusterUID", "1234");
-          return FieldRedaction.redact(object);
-        });
+    objects.replaceAll((key, object) -> {
+      if (key.matches("(Cluster|RolloutPolicy|MaintenanceWindow)/.*")) {
+        return object;
+      }
+      // Admission gives each order this field.
+      object.withObject("/spec").put("clusterUID", "1234");
+      return FieldRedaction.redact(object);
+    });
 
     assertThat(findCause(objects)).isEqualTo(cause);
     objects.values().stream()
@@ -373,14 +372,13 @@ class EveryCauseTest extends CommandTest {
   }
 
   private static void merge(ObjectNode target, JsonNode fields) {
-    fields.forEachEntry(
-        (name, value) -> {
-          if (value.isObject()) {
-            merge(target.withObjectProperty(name), value);
-          } else {
-            target.set(name, value.deepCopy());
-          }
-        });
+    fields.forEachEntry((name, value) -> {
+      if (value.isObject()) {
+        merge(target.withObjectProperty(name), value);
+      } else {
+        target.set(name, value.deepCopy());
+      }
+    });
   }
 
   /** The text as a shell and a reader take it, without the breaks of its lines. */

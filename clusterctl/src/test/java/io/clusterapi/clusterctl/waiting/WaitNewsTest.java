@@ -77,10 +77,8 @@ class WaitNewsTest {
   @Test
   void twoThousandMachinesThatFailAlikeShareOneAnswerAndCostFewReads() {
     List<ObjectNode> objects = machines(2_000, QUOTA);
-    objects.forEach(
-        one ->
-            one.set(
-                "status", yaml("{" + condition("type: FaultFree, reason: QuotaExceeded") + "}")));
+    objects.forEach(one ->
+        one.set("status", yaml("{" + condition("type: FaultFree, reason: QuotaExceeded") + "}")));
     List<String> reads = new ArrayList<>();
 
     Wait wait = Waits.find(cluster, recording(objects, reads, ""), now);

@@ -80,12 +80,11 @@ public final class ChildProcess implements Running {
     }
     ProcessRecord.read(settings.recordFile())
         .filter(earlier -> earlier.running().isPresent())
-        .ifPresent(
-            earlier -> {
-              throw new StartException(
-                  "%s is already running as process %d, started earlier and recorded in %s. Stop that process first."
-                      .formatted(settings.name(), earlier.identity().pid(), settings.recordFile()));
-            });
+        .ifPresent(earlier -> {
+          throw new StartException(
+              "%s is already running as process %d, started earlier and recorded in %s. Stop that process first."
+                  .formatted(settings.name(), earlier.identity().pid(), settings.recordFile()));
+        });
   }
 
   private void tie() {
@@ -205,11 +204,10 @@ public final class ChildProcess implements Running {
     boolean stopped =
         ProcessRecord.read(recordFile)
             .flatMap(ProcessRecord::running)
-            .map(
-                handle -> {
-                  stop(handle, signal, within);
-                  return true;
-                })
+            .map(handle -> {
+              stop(handle, signal, within);
+              return true;
+            })
             .orElse(false);
     delete(recordFile);
     return stopped;

@@ -49,9 +49,8 @@ final class KafkaProgram {
     try {
       TreeMap<String, Source> sources = sources();
       CRC32 digest = new CRC32();
-      sources.forEach(
-          (name, source) ->
-              digest.update((name + source.size + ";").getBytes(StandardCharsets.UTF_8)));
+      sources.forEach((name, source) ->
+          digest.update((name + source.size + ";").getBytes(StandardCharsets.UTF_8)));
       Map<String, byte[]> own = ownClasses();
       own.values().forEach(digest::update);
       return CacheFolder.filled(

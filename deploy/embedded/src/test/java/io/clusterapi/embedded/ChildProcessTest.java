@@ -74,10 +74,9 @@ class ChildProcessTest {
 
   @Test
   void aMissingProgramIsSaidPlainly() {
-    assertThatThrownBy(
-            () ->
-                ChildProcess.start(settings("ghost", List.of(folder.resolve("no-such").toString())))
-                    .awaitReady(() -> false, Duration.ofSeconds(5)))
+    assertThatThrownBy(() ->
+            ChildProcess.start(settings("ghost", List.of(folder.resolve("no-such").toString())))
+                .awaitReady(() -> false, Duration.ofSeconds(5)))
         .isInstanceOf(StartException.class)
         .hasMessageContaining("ghost");
   }

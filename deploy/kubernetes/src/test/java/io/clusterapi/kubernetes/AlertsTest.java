@@ -54,12 +54,11 @@ class AlertsTest {
     assertThat(cases.fieldNames())
         .toIterable()
         .containsExactlyInAnyOrderElementsOf(rules.findValuesAsText("alert"));
-    cases.forEachEntry(
-        (alert, own) ->
-            assertThat(own.findValues("fires").stream().flatMap(JsonNode::valueStream))
-                .as(alert)
-                .anyMatch(JsonNode::isEmpty)
-                .anyMatch(firing -> !firing.isEmpty()));
+    cases.forEachEntry((alert, own) ->
+        assertThat(own.findValues("fires").stream().flatMap(JsonNode::valueStream))
+            .as(alert)
+            .anyMatch(JsonNode::isEmpty)
+            .anyMatch(firing -> !firing.isEmpty()));
   }
 
   @Test
@@ -83,13 +82,12 @@ class AlertsTest {
     for (JsonNode panel : dashboard.path("panels")) {
       panel
           .findValuesAsText("expr")
-          .forEach(
-              query ->
-                  rules
-                      .<ArrayNode>withArray("/groups/0/rules")
-                      .addObject()
-                      .put("record", "panel" + panel.path("id"))
-                      .put("expr", query));
+          .forEach(query ->
+              rules
+                  .<ArrayNode>withArray("/groups/0/rules")
+                  .addObject()
+                  .put("record", "panel" + panel.path("id"))
+                  .put("expr", query));
     }
 
     promtool("check", write("rules.yaml", rules));
@@ -117,14 +115,13 @@ class AlertsTest {
     assertThat(
             Stream.of(rules, dashboard)
                 .flatMap(file -> file.findValuesAsText("expr").stream())
-                .flatMap(
-                    query ->
-                        METRIC
-                            .matcher(
-                                query
-                                    .replaceAll("\\b(and|or|unless)\\b", "+")
-                                    .replaceAll(NO_METRICS, " "))
-                            .results())
+                .flatMap(query ->
+                    METRIC
+                        .matcher(
+                            query
+                                .replaceAll("\\b(and|or|unless)\\b", "+")
+                                .replaceAll(NO_METRICS, " "))
+                        .results())
                 .map(MatchResult::group))
         .containsAll(BUILT_IN)
         .isSubsetOf(exported);
@@ -145,22 +142,19 @@ class AlertsTest {
         YAML.createObjectNode().put("name", example.path("case").asText()).put("interval", "1m");
     example
         .path("series")
-        .forEachEntry(
-            (series, values) ->
-                test.withArrayProperty("input_series")
-                    .addObject()
-                    .put("series", series)
-                    .put("values", values.asText()));
+        .forEachEntry((series, values) ->
+            test.withArrayProperty("input_series")
+                .addObject()
+                .put("series", series)
+                .put("values", values.asText()));
     example
         .path("fires")
-        .forEachEntry(
-            (time, firing) -> {
-              ObjectNode check = test.withArrayProperty("alert_rule_test").addObject();
-              check.put("eval_time", time).set("alertname", rule.path("alert"));
-              firing.forEach(
-                  labels ->
-                      check.withArrayProperty("exp_alerts").addObject().set("exp_labels", labels));
-            });
+        .forEachEntry((time, firing) -> {
+          ObjectNode check = test.withArrayProperty("alert_rule_test").addObject();
+          check.put("eval_time", time).set("alertname", rule.path("alert"));
+          firing.forEach(labels ->
+              check.withArrayProperty("exp_alerts").addObject().set("exp_labels", labels));
+        });
     return test;
   }
 

@@ -86,21 +86,19 @@ class ManifestsTest {
                   }
                 });
     KubernetesSerialization types = new KubernetesSerialization();
-    everywhere(
-        (_, object) -> {
-          if (!OF_OPERATORS.contains(object.path("apiVersion").asText())) {
-            Class<?> type = types.unmarshal(object.toString(), HasMetadata.class).getClass();
-            assertThat(type.getSimpleName()).isEqualTo(object.path("kind").asText());
-            assertThat(strict.convertValue(object, type)).isNotNull();
-          }
-        });
+    everywhere((_, object) -> {
+      if (!OF_OPERATORS.contains(object.path("apiVersion").asText())) {
+        Class<?> type = types.unmarshal(object.toString(), HasMetadata.class).getClass();
+        assertThat(type.getSimpleName()).isEqualTo(object.path("kind").asText());
+        assertThat(strict.convertValue(object, type)).isNotNull();
+      }
+    });
   }
 
   @Test
   void pinsEveryImage() {
     everyContainer(
-        (_, _, container) ->
-            assertThat(container.path("image").asText()).matches(PINNED));
+        (_, _, container) -> assertThat(container.path("image").asText()).matches(PINNED));
   }
 
   @Test
@@ -148,19 +146,16 @@ class ManifestsTest {
 
   @Test
   void holdsNoSecret() {
-    everywhere(
-        (_, object) -> {
-          assertThat(object.path("kind").asText()).isNotEqualTo("Secret");
-          assertThat(object.toString()).doesNotContain("PRIVATE KEY");
-        });
-    everyContainer(
-        (rendering, _, container) ->
-            assertThat(rendering.settings(container).keySet())
-                .noneMatch(
-                    key ->
-                        SECRET_KEY.matcher(key).matches()
-                            && !key.endsWith(".tls.key")
-                            && key.startsWith("capi.")));
+    everywhere((_, object) -> {
+      assertThat(object.path("kind").asText()).isNotEqualTo("Secret");
+      assertThat(object.toString()).doesNotContain("PRIVATE KEY");
+    });
+    everyContainer((rendering, _, container) ->
+        assertThat(rendering.settings(container).keySet())
+            .noneMatch(key ->
+                SECRET_KEY.matcher(key).matches()
+                    && !key.endsWith(".tls.key")
+                    && key.startsWith("capi.")));
   }
 
   @Test
@@ -170,178 +165,156 @@ class ManifestsTest {
             .matcher(
                 Files.readString(MANIFESTS.resolve("../../docs/reference/settings.md").normalize()))
             .results()
-            .map(
-                row ->
-                    Pattern.compile(
-                        row.group(1).replace(".", "\\.").replaceAll("<\\w+>", "\\\\w+")))
+            .map(row ->
+                Pattern.compile(row.group(1).replace(".", "\\.").replaceAll("<\\w+>", "\\\\w+")))
             .toList();
-    everyContainer(
-        (rendering, _, container) ->
-            assertThat(rendering.settings(container).keySet())
-                .filteredOn(key -> key.startsWith("capi."))
-                .allMatch(key -> known.stream().anyMatch(each -> each.matcher(key).matches())));
+    everyContainer((rendering, _, container) ->
+        assertThat(rendering.settings(container).keySet())
+            .filteredOn(key -> key.startsWith("capi."))
+            .allMatch(key -> known.stream().anyMatch(each -> each.matcher(key).matches())));
   }
 
   /** All services have all settings, and only the files of those they read. */
   @Test
   void mountsTheFilesThatSettingsName() {
-    everyContainer(
-        (rendering, _, container) -> {
-          Set<String> mounts = new HashSet<>();
-          container
-              .path("volumeMounts")
-              .forEach(each -> mounts.add(each.path("mountPath").asText()));
-          boolean gateway = container.path("image").asText().contains("gateway");
-          assertThat(rendering.settings(container))
-              .allSatisfy(
-                  (key, value) -> {
-                    boolean others = key.startsWith(gateway ? "capi.postgres." : "capi.gateway.");
-                    if (value.startsWith("/etc/capi/") && !others) {
-                      assertThat(mounts).contains(value.substring(0, value.lastIndexOf('/')));
-                    }
-                  });
-        });
+    everyContainer((rendering, _, container) -> {
+      Set<String> mounts = new HashSet<>();
+      container.path("volumeMounts").forEach(each -> mounts.add(each.path("mountPath").asText()));
+      boolean gateway = container.path("image").asText().contains("gateway");
+      assertThat(rendering.settings(container))
+          .allSatisfy((key, value) -> {
+            boolean others = key.startsWith(gateway ? "capi.postgres." : "capi.gateway.");
+            if (value.startsWith("/etc/capi/") && !others) {
+              assertThat(mounts).contains(value.substring(0, value.lastIndexOf('/')));
+            }
+          });
+    });
   }
 
   @Test
   void everyPodIsRestrictedButForTheSocketOfProviderDocker() {
-    everyContainer(
-        (_, pod, container) -> {
-          JsonNode spec = pod.path("spec");
-          boolean usesEngine = spec.path("serviceAccountName").asText().equals("provider-docker");
-          assertThat(spec.at("/securityContext/runAsNonRoot").asBoolean()).isEqualTo(!usesEngine);
-          assertThat(spec.at("/securityContext/seccompProfile/type").asText())
-              .isEqualTo("RuntimeDefault");
-          assertThat(spec.has("hostNetwork") || spec.has("hostPID") || spec.has("hostIPC"))
-              .isFalse();
-          assertThat(spec.findValues("hostPath").stream().map(host -> host.path("path").asText()))
-              .isEqualTo(usesEngine ? List.of("/var/run/docker.sock") : List.of());
-          JsonNode security = container.path("securityContext");
-          assertThat(security.path("allowPrivilegeEscalation").asBoolean(true)).isFalse();
-          assertThat(security.path("readOnlyRootFilesystem").asBoolean()).isTrue();
-          assertThat(security.at("/capabilities/drop/0").asText()).isEqualTo("ALL");
-          assertThat(container.at("/resources/requests/memory").isTextual()).isTrue();
-          assertThat(container.at("/resources/limits/memory").isTextual()).isTrue();
-        });
+    everyContainer((_, pod, container) -> {
+      JsonNode spec = pod.path("spec");
+      boolean usesEngine = spec.path("serviceAccountName").asText().equals("provider-docker");
+      assertThat(spec.at("/securityContext/runAsNonRoot").asBoolean()).isEqualTo(!usesEngine);
+      assertThat(spec.at("/securityContext/seccompProfile/type").asText())
+          .isEqualTo("RuntimeDefault");
+      assertThat(spec.has("hostNetwork") || spec.has("hostPID") || spec.has("hostIPC")).isFalse();
+      assertThat(spec.findValues("hostPath").stream().map(host -> host.path("path").asText()))
+          .isEqualTo(usesEngine ? List.of("/var/run/docker.sock") : List.of());
+      JsonNode security = container.path("securityContext");
+      assertThat(security.path("allowPrivilegeEscalation").asBoolean(true)).isFalse();
+      assertThat(security.path("readOnlyRootFilesystem").asBoolean()).isTrue();
+      assertThat(security.at("/capabilities/drop/0").asText()).isEqualTo("ALL");
+      assertThat(container.at("/resources/requests/memory").isTextual()).isTrue();
+      assertThat(container.at("/resources/limits/memory").isTextual()).isTrue();
+    });
     assertThat(ALL)
-        .allSatisfy(
-            rendering ->
-                assertThat(rendering.ofKind("Namespace"))
-                    .allMatch(
-                        namespace ->
-                            namespace
-                                .at("/metadata/labels/pod-security.kubernetes.io~1enforce")
-                                .asText()
-                                .equals(
-                                    rendering.name().endsWith("provider-docker")
-                                        ? "privileged"
-                                        : "restricted")));
+        .allSatisfy(rendering ->
+            assertThat(rendering.ofKind("Namespace"))
+                .allMatch(namespace ->
+                    namespace
+                        .at("/metadata/labels/pod-security.kubernetes.io~1enforce")
+                        .asText()
+                        .equals(
+                            rendering.name().endsWith("provider-docker")
+                                ? "privileged"
+                                : "restricted")));
   }
 
   @Test
   void everyContainerSaysWhyItEnded() {
-    everyContainer(
-        (_, _, container) ->
-            assertThat(container.path("terminationMessagePolicy").asText())
-                .isEqualTo("FallbackToLogsOnError"));
+    everyContainer((_, _, container) ->
+        assertThat(container.path("terminationMessagePolicy").asText())
+            .isEqualTo("FallbackToLogsOnError"));
   }
 
   @Test
   void aFormerPrimaryEndsItsConnectionsAtOnce() {
     assertThat(ALL.stream().flatMap(rendering -> rendering.ofKind("Cluster")))
         .isNotEmpty()
-        .allSatisfy(
-            database -> {
-              assertThat(database.at("/spec/smartShutdownTimeout").asInt(180)).isZero();
-              assertThat(database.at("/spec/primaryUpdateMethod").asText()).isEqualTo("switchover");
-            });
+        .allSatisfy(database -> {
+          assertThat(database.at("/spec/smartShutdownTimeout").asInt(180)).isZero();
+          assertThat(database.at("/spec/primaryUpdateMethod").asText()).isEqualTo("switchover");
+        });
   }
 
   @Test
   void theEvaluationBrokerReplacesTheLogSettingsThatFillItsVolume() {
-    everyContainer(
-        (rendering, _, container) -> {
-          if (container.path("name").asText().equals("kafka")) {
-            assertThat(rendering.settings(container))
-                .containsKeys("KAFKA_LOG4J_OPTS", "KAFKA_GC_LOG_OPTS");
-          }
-        });
+    everyContainer((rendering, _, container) -> {
+      if (container.path("name").asText().equals("kafka")) {
+        assertThat(rendering.settings(container))
+            .containsKeys("KAFKA_LOG4J_OPTS", "KAFKA_GC_LOG_OPTS");
+      }
+    });
   }
 
   @Test
   void noToolPrunesAnObjectThatHoldsData() {
     Set<String> holders = Set.of("Namespace", "Kafka", "KafkaNodePool", "Cluster");
-    everywhere(
-        (_, object) -> {
-          if (holders.contains(object.path("kind").asText())) {
-            JsonNode annotations = object.at("/metadata/annotations");
-            assertThat(annotations.path("kustomize.toolkit.fluxcd.io/prune").asText())
-                .isEqualTo("disabled");
-            assertThat(annotations.path("argocd.argoproj.io/sync-options").asText().split(","))
-                .contains("Prune=false", "Delete=false");
-          }
-        });
+    everywhere((_, object) -> {
+      if (holders.contains(object.path("kind").asText())) {
+        JsonNode annotations = object.at("/metadata/annotations");
+        assertThat(annotations.path("kustomize.toolkit.fluxcd.io/prune").asText())
+            .isEqualTo("disabled");
+        assertThat(annotations.path("argocd.argoproj.io/sync-options").asText().split(","))
+            .contains("Prune=false", "Delete=false");
+      }
+    });
   }
 
   /** The server compares these values as a whole, so a second apply would differ from the first. */
   @Test
   void atomicValuesHaveTheServersDefaults() {
-    everywhere(
-        (_, object) -> {
-          assertThat(object.findValues("fieldRef")).allMatch(field -> field.has("apiVersion"));
-          assertThat(object.at("/spec/ingress").findValues("ports"))
-              .allSatisfy(ports -> assertThat(ports).allMatch(port -> port.has("protocol")));
-          assertThat(object.at("/spec/volumeClaimTemplates"))
-              .allMatch(
-                  claim ->
-                      claim.has("kind")
-                          && claim.has("status")
-                          && claim.path("spec").has("volumeMode"));
-        });
+    everywhere((_, object) -> {
+      assertThat(object.findValues("fieldRef")).allMatch(field -> field.has("apiVersion"));
+      assertThat(object.at("/spec/ingress").findValues("ports"))
+          .allSatisfy(ports -> assertThat(ports).allMatch(port -> port.has("protocol")));
+      assertThat(object.at("/spec/volumeClaimTemplates"))
+          .allMatch(claim ->
+              claim.has("kind") && claim.has("status") && claim.path("spec").has("volumeMode"));
+    });
   }
 
   @Test
   void everyServiceMeetsAContainer() {
-    everywhere(
-        (rendering, object) -> {
-          if (object.path("kind").asText().equals("Service")) {
-            List<JsonNode> selected =
-                rendering.pods().values().stream()
-                    .filter(pod -> selects(object.at("/spec/selector"), pod))
-                    .toList();
-            assertThat(selected).hasSize(1);
-            for (JsonNode port : object.at("/spec/ports")) {
-              assertThat(portNames(selected.getFirst())).contains(port.path("targetPort").asText());
-            }
-          }
-        });
+    everywhere((rendering, object) -> {
+      if (object.path("kind").asText().equals("Service")) {
+        List<JsonNode> selected =
+            rendering.pods().values().stream()
+                .filter(pod -> selects(object.at("/spec/selector"), pod))
+                .toList();
+        assertThat(selected).hasSize(1);
+        for (JsonNode port : object.at("/spec/ports")) {
+          assertThat(portNames(selected.getFirst())).contains(port.path("targetPort").asText());
+        }
+      }
+    });
   }
 
   @Test
   void everyNetworkPolicyAndDisruptionBudgetMeetsAPod() {
-    everywhere(
-        (rendering, object) -> {
-          String field =
-              Map.of("NetworkPolicy", "podSelector", "PodDisruptionBudget", "selector")
-                  .get(object.path("kind").asText());
-          if (field != null) {
-            JsonNode selector = object.path("spec").path(field).path("matchLabels");
-            assertThat(rendering.pods().values()).anyMatch(pod -> selects(selector, pod));
-          }
-        });
+    everywhere((rendering, object) -> {
+      String field =
+          Map.of("NetworkPolicy", "podSelector", "PodDisruptionBudget", "selector")
+              .get(object.path("kind").asText());
+      if (field != null) {
+        JsonNode selector = object.path("spec").path(field).path("matchLabels");
+        assertThat(rendering.pods().values()).anyMatch(pod -> selects(selector, pod));
+      }
+    });
   }
 
   @Test
   void theSetupRunsAfterWhatItLooksAtAndTheSameWayEveryWeek() {
     assertThat(ALL)
-        .allSatisfy(
-            rendering -> {
-              List<String> kinds =
-                  rendering.objects().stream().map(object -> object.path("kind").asText()).toList();
-              assertThat(kinds.lastIndexOf("APIService")).isLessThan(kinds.indexOf("Job"));
-              assertThat(rendering.pods().get("Job capi-setup"))
-                  .isEqualTo(rendering.pods().get("CronJob capi-setup"));
-            });
+        .allSatisfy(rendering -> {
+          List<String> kinds =
+              rendering.objects().stream().map(object -> object.path("kind").asText()).toList();
+          assertThat(kinds.lastIndexOf("APIService")).isLessThan(kinds.indexOf("Job"));
+          assertThat(rendering.pods().get("Job capi-setup"))
+              .isEqualTo(rendering.pods().get("CronJob capi-setup"));
+        });
   }
 
   private static boolean selects(JsonNode labels, JsonNode pod) {
@@ -370,11 +343,10 @@ class ManifestsTest {
       assertThat(rendering.objects())
           .as(rendering.name())
           .isNotEmpty()
-          .allSatisfy(
-              object ->
-                  assertThat(object)
-                      .as(name(object))
-                      .satisfies(each -> check.check(rendering, (ObjectNode) each)));
+          .allSatisfy(object ->
+              assertThat(object)
+                  .as(name(object))
+                  .satisfies(each -> check.check(rendering, (ObjectNode) each)));
     }
   }
 
@@ -383,11 +355,10 @@ class ManifestsTest {
       assertThat(rendering.pods())
           .as(rendering.name())
           .isNotEmpty()
-          .allSatisfy(
-              (workload, pod) ->
-                  assertThat(pod.at("/spec/containers"))
-                      .as(workload)
-                      .allSatisfy(container -> check.check(rendering, pod, container)));
+          .allSatisfy((workload, pod) ->
+              assertThat(pod.at("/spec/containers"))
+                  .as(workload)
+                  .allSatisfy(container -> check.check(rendering, pod, container)));
     }
   }
 }

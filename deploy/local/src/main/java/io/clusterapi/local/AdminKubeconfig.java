@@ -18,19 +18,19 @@ import java.util.Optional;
 public final class AdminKubeconfig {
   private static final String FILE =
       """
- apiVersion: v1
- kind: Config
- clusters:
- %susers:
- - name: admin
-   user:
- %scontexts:
- - name: admin@capi
-   context:
-     cluster: capi
-     user: admin
- %scurrent-context: admin@capi
- """;
+      apiVersion: v1
+      kind: Config
+      clusters:
+      %susers:
+      - name: admin
+        user:
+      %scontexts:
+      - name: admin@capi
+        context:
+          cluster: capi
+          user: admin
+      %scurrent-context: admin@capi
+      """;
 
   private AdminKubeconfig() {}
 
@@ -39,10 +39,10 @@ public final class AdminKubeconfig {
       throws IOException {
     String context =
         """
-  - name: admin@capi%s
-    context:
-      cluster: capi-external
-  """
+        - name: admin@capi%s
+          context:
+            cluster: capi-external
+        """
             .formatted(Kubeconfig.EXTERNAL_SUFFIX);
     return FILE.formatted(
         cluster(
@@ -74,19 +74,17 @@ public final class AdminKubeconfig {
 
   private static String cluster(String name, URI server, Optional<String> ca) {
     return """
-  - name: %s
-    cluster:
-      server: %s
-      %s
-  """
+    - name: %s
+      cluster:
+        server: %s
+        %s
+    """
         .formatted(
             name,
             server,
-            ca.map(
-                    pem ->
-                        "certificate-authority-data: "
-                            + Base64.getEncoder()
-                                .encodeToString(pem.getBytes(StandardCharsets.UTF_8)))
+            ca.map(pem ->
+                    "certificate-authority-data: "
+                        + Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8)))
                 .orElse(
                     "# Your system must trust the server's CA, since %s is not set."
                         .formatted(AccessSettings.CA_FILE)));
@@ -109,13 +107,12 @@ public final class AdminKubeconfig {
             fields -> fields.length > 1 && !fields[0].startsWith("#") && fields[1].equals("admin"))
         .map(fields -> "    token: " + TextNode.valueOf(fields[0]) + "\n")
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Failure(
-                    file
-                        + " has no token for the user admin, and client certificates do"
-                        + " not work through a proxy.",
-                    "Add a token for the user admin to the token file, or print a ServiceAccount's"
-                        + " kubeconfig with clusterctl get account."));
+        .orElseThrow(() ->
+            new Failure(
+                file
+                    + " has no token for the user admin, and client certificates do"
+                    + " not work through a proxy.",
+                "Add a token for the user admin to the token file, or print a ServiceAccount's"
+                    + " kubeconfig with clusterctl get account."));
   }
 }

@@ -56,14 +56,13 @@ public record BrokerAccess(Options options) {
             options
                 .access()
                 .kafkaAddress()
-                .map(
-                    address ->
-                        new BrokerSecurity.ExternalListener(
-                            "",
-                            address.getHost(),
-                            address.getPort(),
-                            files.certificate(),
-                            files.key()))));
+                .map(address ->
+                    new BrokerSecurity.ExternalListener(
+                        "",
+                        address.getHost(),
+                        address.getPort(),
+                        files.certificate(),
+                        files.key()))));
   }
 
   /**
@@ -81,14 +80,13 @@ public record BrokerAccess(Options options) {
     return options
         .access()
         .kafkaAddress()
-        .map(
-            address ->
-                new TopicEndpoint(
-                    address.getAuthority(),
-                    true,
-                    suppliedCertificate().isPresent()
-                        ? gateway.clientCa()
-                        : Optional.of(gateway.ownCa())))
+        .map(address ->
+            new TopicEndpoint(
+                address.getAuthority(),
+                true,
+                suppliedCertificate().isPresent()
+                    ? gateway.clientCa()
+                    : Optional.of(gateway.ownCa())))
         .orElse(
             new TopicEndpoint(
                 "127.0.0.1:" + options.ports().get(Component.KAFKA), false, Optional.empty()));

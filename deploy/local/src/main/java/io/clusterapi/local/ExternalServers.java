@@ -102,10 +102,8 @@ public record ExternalServers(Options options) {
           new TreeMap<>(KafkaConnection.properties(TextFiles::read, this::find));
       options.serviceSettings().keySet().stream()
           .filter(key -> key.startsWith("kafka."))
-          .forEach(
-              key ->
-                  find(key)
-                      .ifPresent(value -> client.put(key.substring("kafka.".length()), value)));
+          .forEach(key ->
+              find(key).ifPresent(value -> client.put(key.substring("kafka.".length()), value)));
       return client;
     } catch (WrongSetting e) {
       throw new Failure(e.getMessage(), "");
@@ -143,12 +141,11 @@ public record ExternalServers(Options options) {
   /** Resolves references such as {@code ${NAME:default}}, as a service does. */
   private Optional<String> inFile(String key) {
     return Optional.ofNullable(options.serviceSettings().get(key))
-        .map(
-            value ->
-                REFERENCE
-                    .matcher(value)
-                    .replaceAll(found -> Matcher.quoteReplacement(resolve(found)))
-                    .strip())
+        .map(value ->
+            REFERENCE
+                .matcher(value)
+                .replaceAll(found -> Matcher.quoteReplacement(resolve(found)))
+                .strip())
         .filter(value -> !value.isEmpty());
   }
 

@@ -61,10 +61,9 @@ public record GatewayAccess(Options options) {
   public Optional<Integer> restorePort() {
     boolean ownAddress =
         Stream.of(SnapshotDefaults.URL, "capi.restore.listen")
-            .anyMatch(
-                key ->
-                    options.serviceSettings().containsKey(key)
-                        || System.getenv().containsKey(LocalSettings.variable(key)));
+            .anyMatch(key ->
+                options.serviceSettings().containsKey(key)
+                    || System.getenv().containsKey(LocalSettings.variable(key)));
     if (ownAddress || AccessSettings.isLoopback(url())) {
       return Optional.empty();
     }
@@ -119,10 +118,8 @@ public record GatewayAccess(Options options) {
   /** The token for Prometheus; empty if the metrics are open. */
   public Optional<String> monitoringToken() {
     return file(MONITORING_TOKEN)
-        .or(
-            () ->
-                Optional.ofNullable(settings(Component.GATEWAY).get(MONITORING_TOKEN))
-                    .map(Path::of))
+        .or(() ->
+            Optional.ofNullable(settings(Component.GATEWAY).get(MONITORING_TOKEN)).map(Path::of))
         .flatMap(file -> ManagementPki.secret(file).lines().findFirst())
         .map(String::strip);
   }

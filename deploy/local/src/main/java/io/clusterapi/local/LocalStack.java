@@ -164,10 +164,9 @@ public final class LocalStack implements AutoCloseable {
           "Processes of a previous ./capi up are still running here: %s. Stop them first: ./capi down"
               .formatted(
                   earlier.entrySet().stream()
-                      .map(
-                          each ->
-                              "%s (process %d)"
-                                  .formatted(each.getKey().id(), each.getValue().identity().pid()))
+                      .map(each ->
+                          "%s (process %d)"
+                              .formatted(each.getKey().id(), each.getValue().identity().pid()))
                       .collect(Collectors.joining(", "))));
     }
   }
@@ -187,9 +186,8 @@ public final class LocalStack implements AutoCloseable {
     if (components.contains(Component.CONTROL_PLANE)) {
       new GatewayAccess(options)
           .restorePort()
-          .ifPresent(
-              port ->
-                  Ports.require(port, Component.CONTROL_PLANE.id(), GatewayAccess.RESTORE_PORT));
+          .ifPresent(port ->
+              Ports.require(port, Component.CONTROL_PLANE.id(), GatewayAccess.RESTORE_PORT));
     }
     for (Component component : components) {
       if (component.role() != Component.Role.BASE) {
@@ -383,15 +381,14 @@ public final class LocalStack implements AutoCloseable {
     }
     int atOnce = options.training() ? WRITING_AT_ONCE : Component.values().size();
     Semaphore stopping = new Semaphore(atOnce);
-    StackRecords.stopInOrder(
-        component -> {
-          stopping.acquireUninterruptibly();
-          try {
-            stopOne(component);
-          } finally {
-            stopping.release();
-          }
-        });
+    StackRecords.stopInOrder(component -> {
+      stopping.acquireUninterruptibly();
+      try {
+        stopOne(component);
+      } finally {
+        stopping.release();
+      }
+    });
     finishTraining();
   }
 

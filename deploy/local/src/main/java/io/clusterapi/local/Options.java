@@ -136,9 +136,8 @@ public record Options(
   private static Set<Component> withProviders(Set<String> infrastructures) {
     Set<Component> chosen = new TreeSet<>(Component.values());
     chosen.remove(Component.BRIDGE);
-    chosen.removeIf(
-        component ->
-            component.infrastructure().map(name -> !infrastructures.contains(name)).orElse(false));
+    chosen.removeIf(component ->
+        component.infrastructure().map(name -> !infrastructures.contains(name)).orElse(false));
     return chosen;
   }
 

@@ -101,12 +101,11 @@ final class ServiceEnvironment {
     Map<String, String> settings = new TreeMap<>();
     service
         .simulation()
-        .ifPresent(
-            cloud -> {
-              settings.putAll(cloud.settings(simulator, options.state().simulatedFederatedToken()));
-              // The simulator has no limits. Calls still wait when a fault makes it throttle.
-              settings.put("capi.provider.rate-limits", "false");
-            });
+        .ifPresent(cloud -> {
+          settings.putAll(cloud.settings(simulator, options.state().simulatedFederatedToken()));
+          // The simulator has no limits. Calls still wait when a fault makes it throttle.
+          settings.put("capi.provider.rate-limits", "false");
+        });
     return settings;
   }
 

@@ -37,14 +37,13 @@ final class SharedJar {
       String main = program.mainClass().replaceFirst("[^.]*$", "").replace('.', '/');
       common
           .entrySet()
-          .removeIf(
-              entry -> {
-                Source source = own.get(entry.getKey());
-                return source == null
-                    || !source.movable()
-                    || source.checksum() != entry.getValue().checksum()
-                    || entry.getKey().startsWith(main);
-              });
+          .removeIf(entry -> {
+            Source source = own.get(entry.getKey());
+            return source == null
+                || !source.movable()
+                || source.checksum() != entry.getValue().checksum()
+                || entry.getKey().startsWith(main);
+          });
     }
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(file))) {
       out.setLevel(1);

@@ -63,13 +63,12 @@ public record StackRecords(StateFolder state) {
   static Optional<Path> ofPort(int port) {
     return Ports.holder(port)
         .flatMap(holder -> workingFolder(holder.pid()))
-        .flatMap(
-            folder ->
-                Stream.iterate(folder, Objects::nonNull, Path::getParent)
-                    .filter(parent -> parent.endsWith("data"))
-                    .map(Path::getParent)
-                    .filter(parent -> parent != null && Files.isDirectory(parent.resolve("run")))
-                    .findFirst());
+        .flatMap(folder ->
+            Stream.iterate(folder, Objects::nonNull, Path::getParent)
+                .filter(parent -> parent.endsWith("data"))
+                .map(Path::getParent)
+                .filter(parent -> parent != null && Files.isDirectory(parent.resolve("run")))
+                .findFirst());
   }
 
   // Works for processes of the same user.
@@ -111,25 +110,23 @@ public record StackRecords(StateFolder state) {
   /** Stops the given components that run, and removes the records of ended processes. */
   public void stop(Set<Component> components, StackListener listener) {
     Map<Component, ProcessRecord> left = running();
-    stopInOrder(
-        component -> {
-          if (!components.contains(component)) {
-            return;
-          }
-          FurtherReplicas.stop(component, state);
-          Instant start = Instant.now();
-          boolean runs = left.containsKey(component);
-          if (runs) {
-            listener.stopping(component);
-          }
-          Duration within =
-              runs && writesArchive(left.get(component)) ? WRITING_ARCHIVE : patience(component);
-          ChildProcess.stop(
-              state.record(component), ProcessDescriptions.stopSignal(component), within);
-          if (runs) {
-            listener.stopped(component, Duration.between(start, Instant.now()));
-          }
-        });
+    stopInOrder(component -> {
+      if (!components.contains(component)) {
+        return;
+      }
+      FurtherReplicas.stop(component, state);
+      Instant start = Instant.now();
+      boolean runs = left.containsKey(component);
+      if (runs) {
+        listener.stopping(component);
+      }
+      Duration within =
+          runs && writesArchive(left.get(component)) ? WRITING_ARCHIVE : patience(component);
+      ChildProcess.stop(state.record(component), ProcessDescriptions.stopSignal(component), within);
+      if (runs) {
+        listener.stopped(component, Duration.between(start, Instant.now()));
+      }
+    });
   }
 
   /**

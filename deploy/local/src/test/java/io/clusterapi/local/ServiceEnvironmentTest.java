@@ -22,10 +22,9 @@ class ServiceEnvironmentTest {
     assertThat(before.components())
         .filteredOn(component -> component.role() == Component.Role.SERVICE)
         .hasSize(5)
-        .filteredOn(
-            component ->
-                !ServiceEnvironment.of(component, before, pki)
-                    .equals(ServiceEnvironment.of(component, after, pki)))
+        .filteredOn(component ->
+            !ServiceEnvironment.of(component, before, pki)
+                .equals(ServiceEnvironment.of(component, after, pki)))
         .containsExactly(Component.GATEWAY);
   }
 

@@ -91,9 +91,8 @@ final class Inputs {
     Set<String> files = new HashSet<>();
     NAME.matcher(text)
         .results()
-        .map(
-            name ->
-                name.group(3) == null ? name.group(1) + name.group(2) : ownPackage + name.group(3))
+        .map(name ->
+            name.group(3) == null ? name.group(1) + name.group(2) : ownPackage + name.group(3))
         .forEach(name -> files.addAll(filesByName.getOrDefault(name, List.of())));
     return files;
   }

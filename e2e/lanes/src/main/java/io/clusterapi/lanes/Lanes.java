@@ -186,12 +186,11 @@ public final class Lanes {
   /** Those of the allowed skips that did not run, or ran only in part. */
   static List<AllowedSkip> findUnchecked(List<AllowedSkip> allowed, List<TestResult> tests) {
     return allowed.stream()
-        .filter(
-            skip -> {
-              List<TestResult> own =
-                  tests.stream().filter(test -> test.isNamedBy(skip.test())).toList();
-              return own.isEmpty() || own.stream().anyMatch(test -> test.state() == State.SKIPPED);
-            })
+        .filter(skip -> {
+          List<TestResult> own =
+              tests.stream().filter(test -> test.isNamedBy(skip.test())).toList();
+          return own.isEmpty() || own.stream().anyMatch(test -> test.state() == State.SKIPPED);
+        })
         .toList();
   }
 
@@ -224,10 +223,9 @@ public final class Lanes {
     }
     outcomes.stream()
         .filter(one -> one.failures().isEmpty() && !one.hasPassedTest())
-        .forEach(
-            one ->
-                System.out.printf(
-                    "The part %s ran no test, so it has not passed.%n", one.part().name()));
+        .forEach(one ->
+            System.out.printf(
+                "The part %s ran no test, so it has not passed.%n", one.part().name()));
     List<String> failures = outcomes.stream().flatMap(one -> one.failures().stream()).toList();
     failures.stream().limit(40).forEach(System.out::println);
     List<State> states = tests.stream().map(TestResult::state).toList();

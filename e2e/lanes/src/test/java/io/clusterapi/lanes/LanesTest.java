@@ -34,15 +34,14 @@ class LanesTest {
   @Test
   void eachClassHasANameAndTagsThatMavenFinds() throws IOException {
     assertThat(plan.classes())
-        .anySatisfy(
-            test -> {
-              assertThat(test.name()).isEqualTo("maas.MaasInheritanceTest");
-              assertThat(test.module()).isEqualTo("services/provider-maas");
-              assertThat(test.tags()).containsExactly("ci");
-              assertThat(test.sources())
-                  .hasSizeGreaterThan(1)
-                  .allMatch(file -> Files.exists(ROOT.resolve(file)));
-            })
+        .anySatisfy(test -> {
+          assertThat(test.name()).isEqualTo("maas.MaasInheritanceTest");
+          assertThat(test.module()).isEqualTo("services/provider-maas");
+          assertThat(test.tags()).containsExactly("ci");
+          assertThat(test.sources())
+              .hasSizeGreaterThan(1)
+              .allMatch(file -> Files.exists(ROOT.resolve(file)));
+        })
         .allMatch(test -> Set.of("ci", "long", "real", "simulated").containsAll(test.tags()))
         .map(TestClass::name)
         .doesNotHaveDuplicates()
@@ -93,11 +92,10 @@ class LanesTest {
     try (Stream<Path> services = Files.list(ROOT.resolve("services"))) {
       assertThat(services.filter(one -> Files.exists(one.resolve("pom.xml"))))
           .isNotEmpty()
-          .allSatisfy(
-              service ->
-                  assertThat(containers.classes())
-                      .map(TestClass::module)
-                      .contains(ROOT.relativize(service).toString()));
+          .allSatisfy(service ->
+              assertThat(containers.classes())
+                  .map(TestClass::module)
+                  .contains(ROOT.relativize(service).toString()));
     }
   }
 
@@ -133,8 +131,7 @@ class LanesTest {
 
     assertThat(String.join("", run.runAll(List.of(part)).getFirst().failures())).isEqualTo(failure);
     assertThat(passed.findOpen(part).isEmpty()).isEqualTo(failure.isEmpty() && result.isEmpty());
-    assertThat(new PassedParts(passed.directory(), _ -> "edited").findOpen(part))
-        .contains(part);
+    assertThat(new PassedParts(passed.directory(), _ -> "edited").findOpen(part)).contains(part);
   }
 
   @Test

@@ -132,8 +132,7 @@ class PlanTest {
         new Run.Outcome(Part.of("mvn", two, false), 0, 200 + Durations.START, reports, List.of());
     Path file = directory.resolve("durations.txt");
 
-    Files.writeString(
-        file, TABLE.update(Durations.measure(outcome, _ -> true), CLASSES).format());
+    Files.writeString(file, TABLE.update(Durations.measure(outcome, _ -> true), CLASSES).format());
     Durations table = Durations.read(file);
 
     assertThat(two).map(table::secondsOf).containsExactly(150, 50);

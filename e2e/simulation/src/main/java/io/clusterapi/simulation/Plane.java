@@ -234,12 +234,11 @@ public final class Plane implements Launcher {
     Started(Component component, VirtualProcess process) {
       this.component = component;
       this.process = process;
-      process.whenEnded(
-          () -> {
-            simulation.account().note(component.id(), "has ended");
-            hadFaults = true;
-            exit.complete(KILLED);
-          });
+      process.whenEnded(() -> {
+        simulation.account().note(component.id(), "has ended");
+        hadFaults = true;
+        exit.complete(KILLED);
+      });
     }
 
     @Override

@@ -91,11 +91,10 @@ class AdoptionTest {
   private void loseAndDeclareAgain() throws InterruptedException {
     user.pause();
     List<ObjectNode> kept = user.list("Secret", "AWSCluster", "AWSMachine", "AWSMachineTemplate");
-    kept.forEach(
-        object ->
-            user.patch(
-                object,
-                "metadata: {ownerReferences: null, annotations: {cluster.x-k8s.io/paused: ''}}"));
+    kept.forEach(object ->
+        user.patch(
+            object,
+            "metadata: {ownerReferences: null, annotations: {cluster.x-k8s.io/paused: ''}}"));
     List<ObjectNode> lost = user.list("KubeadmConfig", "Machine", "KubeadmControlPlane", "Cluster");
     for (ObjectNode object : lost) {
       user.delete(object);

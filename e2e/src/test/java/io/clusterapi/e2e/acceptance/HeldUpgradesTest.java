@@ -83,12 +83,11 @@ class HeldUpgradesTest {
           "a Machine at its hook",
           () ->
               leaving(surge).stream()
-                  .anyMatch(
-                      machine ->
-                          condition(machine, "Deleting")
-                              .path("reason")
-                              .asText()
-                              .equals("WaitingForPreDrainHook")));
+                  .anyMatch(machine ->
+                      condition(machine, "Deleting")
+                          .path("reason")
+                          .asText()
+                          .equals("WaitingForPreDrainHook")));
       ObjectNode held = leaving(surge).getFirst();
       cluster.await(
           "all Nodes ready, each with kube-proxy",
@@ -160,10 +159,8 @@ class HeldUpgradesTest {
   /** The images of a component's ready Pods. */
   private static List<String> images(KubernetesClient workload, String component) {
     return workload.pods().inNamespace("kube-system").list().getItems().stream()
-        .filter(
-            pod ->
-                pod.getMetadata().getName().startsWith(component + "-")
-                    && Readiness.isPodReady(pod))
+        .filter(pod ->
+            pod.getMetadata().getName().startsWith(component + "-") && Readiness.isPodReady(pod))
         .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
         .toList();
   }

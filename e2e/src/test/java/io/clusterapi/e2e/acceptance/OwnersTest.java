@@ -46,11 +46,10 @@ class OwnersTest {
     user.patch(user.the("Cluster"), "spec: {paused: false}");
     Awaitility.await()
         .atMost(Settings.patience())
-        .untilAsserted(
-            () -> {
-              assertThat(field("ownerReferences")).containsAllEntriesOf(owners);
-              assertThat(field("finalizers")).isEqualTo(finalizers);
-            });
+        .untilAsserted(() -> {
+          assertThat(field("ownerReferences")).containsAllEntriesOf(owners);
+          assertThat(field("finalizers")).isEqualTo(finalizers);
+        });
     cluster.awaitReady(1, 1);
 
     resourceVersionsStay();
@@ -64,11 +63,10 @@ class OwnersTest {
         .pollInterval(Duration.ofSeconds(1))
         .during(quiet)
         .atMost(quiet.plusSeconds(45))
-        .untilAsserted(
-            () -> {
-              Map<String, String> now = field("resourceVersion");
-              assertThat(now).isEqualTo(last.getAndSet(now));
-            });
+        .untilAsserted(() -> {
+          Map<String, String> now = field("resourceVersion");
+          assertThat(now).isEqualTo(last.getAndSet(now));
+        });
   }
 
   private void eachStageWaitsForTheOneBefore() throws InterruptedException {
@@ -104,11 +102,9 @@ class OwnersTest {
   private Map<String, String> field(String field) {
     Map<String, String> values = new TreeMap<>();
     user.everything()
-        .forEach(
-            object ->
-                values.put(
-                    kind(object) + "/" + name(object),
-                    object.path("metadata").path(field).toString()));
+        .forEach(object ->
+            values.put(
+                kind(object) + "/" + name(object), object.path("metadata").path(field).toString()));
     return values;
   }
 }

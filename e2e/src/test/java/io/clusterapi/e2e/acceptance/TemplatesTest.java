@@ -79,11 +79,10 @@ class TemplatesTest {
         "label, annotation and taint on every Node",
         () ->
             workload.nodes().list().getItems().stream()
-                .allMatch(
-                    node ->
-                        node.getMetadata().getLabels().containsKey(key)
-                            && node.getMetadata().getAnnotations().containsKey(key)
-                            && taints(node).contains("always")));
+                .allMatch(node ->
+                    node.getMetadata().getLabels().containsKey(key)
+                        && node.getMetadata().getAnnotations().containsKey(key)
+                        && taints(node).contains("always")));
     assertThat(workload.nodes().list().getItems()).noneMatch(node -> taints(node).contains("once"));
     assertThat(cluster.machines())
         .allMatch(machine -> machine.at("/spec/deletion/nodeDrainTimeoutSeconds").asInt() == 77);
@@ -95,11 +94,10 @@ class TemplatesTest {
         "label, annotation and taint on no Node",
         () ->
             workload.nodes().list().getItems().stream()
-                .noneMatch(
-                    node ->
-                        node.getMetadata().getLabels().containsKey(key)
-                            || node.getMetadata().getAnnotations().containsKey(key)
-                            || taints(node).contains("always")));
+                .noneMatch(node ->
+                    node.getMetadata().getLabels().containsKey(key)
+                        || node.getMetadata().getAnnotations().containsKey(key)
+                        || taints(node).contains("always")));
   }
 
   private void scaleAsAnAutoscalerDoes() throws IOException, InterruptedException {

@@ -66,12 +66,11 @@ class UnreachableNodesTest {
         "two unhealthy workers",
         () ->
             cluster.machines().stream()
-                    .filter(
-                        machine ->
-                            condition(machine, "HealthCheckSucceeded")
-                                .path("reason")
-                                .asText()
-                                .equals("UnhealthyNode"))
+                    .filter(machine ->
+                        condition(machine, "HealthCheckSucceeded")
+                            .path("reason")
+                            .asText()
+                            .equals("UnhealthyNode"))
                     .count()
                 == 2);
     String tree = user.describe();

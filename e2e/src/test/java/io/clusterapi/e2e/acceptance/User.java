@@ -88,9 +88,8 @@ final class User {
 
   List<ObjectNode> list(String... kinds) {
     return Arrays.stream(kinds)
-        .flatMap(
-            kind ->
-                stack.api().list(VERSIONS.get(kind), kind, cluster.namespace()).items().stream())
+        .flatMap(kind ->
+            stack.api().list(VERSIONS.get(kind), kind, cluster.namespace()).items().stream())
         .toList();
   }
 

@@ -66,12 +66,11 @@ class PrometheusTest {
         await()
             .atMost(Duration.ofMinutes(1))
             .ignoreExceptionsInstanceOf(IOException.class)
-            .untilAsserted(
-                () ->
-                    assertThat(
-                            query("count_over_time(up[1m]) >= 10 and up == 1")
-                                .findValuesAsText("capi_service"))
-                        .containsExactlyInAnyOrderElementsOf(SERVICES));
+            .untilAsserted(() ->
+                assertThat(
+                        query("count_over_time(up[1m]) >= 10 and up == 1")
+                            .findValuesAsText("capi_service"))
+                    .containsExactlyInAnyOrderElementsOf(SERVICES));
 
         // A pending alert would fire later.
         await()

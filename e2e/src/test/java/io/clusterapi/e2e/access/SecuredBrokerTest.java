@@ -122,9 +122,8 @@ class SecuredBrokerTest {
       wrong.putAll(parse(target));
       assertThatThrownBy(() -> connect(wrong))
           .hasCauseInstanceOf(SaslAuthenticationException.class);
-      assertThatThrownBy(
-              () ->
-                  connect(parse(target + "\ndefault.api.timeout.ms=1000\nrequest.timeout.ms=1000")))
+      assertThatThrownBy(() ->
+              connect(parse(target + "\ndefault.api.timeout.ms=1000\nrequest.timeout.ms=1000")))
           .hasMessageContaining("Timed out");
     }
     Properties outside = login(create("outside", TopicRole.reader));

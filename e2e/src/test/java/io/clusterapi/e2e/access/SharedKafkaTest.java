@@ -172,12 +172,11 @@ class SharedKafkaTest {
     kafka.revoke(plane.printed);
     plane.shop().scaleWorkers(2);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(plane.log(Component.MACHINE))
-                    .contains(
-                        "the check of the topics is blocked: " + MISSING_ACL,
-                        "Read on the consumer group staging.machine-svc"));
+        .untilAsserted(() ->
+            assertThat(plane.log(Component.MACHINE))
+                .contains(
+                    "the check of the topics is blocked: " + MISSING_ACL,
+                    "Read on the consumer group staging.machine-svc"));
     await()
         .untilAsserted(
             () -> assertThat(plane.health(Component.MACHINE)).contains("Kafka ACL is missing"));
@@ -206,10 +205,9 @@ class SharedKafkaTest {
     var answer = plane.stack.http().send("POST", path, "application/json", stray.toString());
     assertThat(answer.code()).as(answer.text()).isEqualTo(201);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(plane.logs())
-                    .contains("commands cannot be published yet, because topic " + topic));
+        .untilAsserted(() ->
+            assertThat(plane.logs())
+                .contains("commands cannot be published yet, because topic " + topic));
 
     plane.shop().scaleWorkers(1);
     plane

@@ -199,11 +199,8 @@ class ArchitectureTest {
                 + "|(HttpClientCodec|jose4j\\.http\\.Get)\\.<init>)\\(.*");
     assertThat(
             classes.stream()
-                .filter(
-                    type ->
-                        moduleOf
-                            .get(type.getName())
-                            .matches("(libs|services)/(?!workload-client).*"))
+                .filter(type ->
+                    moduleOf.get(type.getName()).matches("(libs|services)/(?!workload-client).*"))
                 .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
                 .filter(call -> creation.matcher(call.getTarget().getFullName()).matches())
                 .map(call -> call.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", "")))
@@ -263,12 +260,10 @@ class ArchitectureTest {
     Stream<String> forbidden =
         classes.stream()
             .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-            .filter(
-                use -> {
-                  String used = moduleOf.get(use.getTargetClass().getName());
-                  return used != null
-                      && !mayUse(moduleOf.get(use.getOriginClass().getName()), used);
-                })
+            .filter(use -> {
+              String used = moduleOf.get(use.getTargetClass().getName());
+              return used != null && !mayUse(moduleOf.get(use.getOriginClass().getName()), used);
+            })
             .map(use -> use.getDescription());
 
     assertThat(forbidden).isEmpty();
@@ -375,14 +370,13 @@ class ArchitectureTest {
                 .filter(
                     module -> module.matches("libs/.*|services/(?!provider-).*|schemas|clusterctl"))
                 .flatMap(module -> sourcesBelow(module + "/src/main").stream())
-                .flatMap(
-                    file ->
-                        read(file)
-                            .lines()
-                            .map(String::strip)
-                            .filter(line -> !line.startsWith("/") && !line.startsWith("*"))
-                            .filter(name.asPredicate())
-                            .map(line -> file.getFileName() + ": " + line)))
+                .flatMap(file ->
+                    read(file)
+                        .lines()
+                        .map(String::strip)
+                        .filter(line -> !line.startsWith("/") && !line.startsWith("*"))
+                        .filter(name.asPredicate())
+                        .map(line -> file.getFileName() + ": " + line)))
         .as("code that names EKS or AKS; let the provider's descriptor carry the fact")
         .isEmpty();
   }

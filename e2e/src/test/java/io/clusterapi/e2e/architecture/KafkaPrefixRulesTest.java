@@ -39,12 +39,11 @@ class KafkaPrefixRulesTest {
     new ClassFileImporter()
         .importUrls(users).stream()
             .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
-            .forEach(
-                call ->
-                    CALLS.add(
-                        call.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", "")
-                            + " "
-                            + call.getTarget().getFullName()));
+            .forEach(call ->
+                CALLS.add(
+                    call.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", "")
+                        + " "
+                        + call.getTarget().getFullName()));
   }
 
   @Test
@@ -77,11 +76,10 @@ class KafkaPrefixRulesTest {
     assertThat(SETTINGS)
         .filteredOn(line -> line.startsWith("mp.messaging."))
         .isNotEmpty()
-        .allSatisfy(
-            line ->
-                assertThat(line.matches(".*=\\$\\{capi\\.kafka\\.prefix:}[^,]+"))
-                    .as("whether the prefix belongs in %s", line)
-                    .isEqualTo(line.matches("mp\\.messaging\\.incoming\\.[\\w-]+\\.topics?=.*")));
+        .allSatisfy(line ->
+            assertThat(line.matches(".*=\\$\\{capi\\.kafka\\.prefix:}[^,]+"))
+                .as("whether the prefix belongs in %s", line)
+                .isEqualTo(line.matches("mp\\.messaging\\.incoming\\.[\\w-]+\\.topics?=.*")));
   }
 
   private static List<String> callersOf(String member) {

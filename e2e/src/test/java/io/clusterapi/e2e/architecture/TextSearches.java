@@ -105,9 +105,8 @@ final class TextSearches {
         found.add(new Search(site.type(), site.method(), site.call(), ""));
       }
       needles.stream()
-          .filter(
-              needle ->
-                  ofMessage ? hasWords(needle) : !compares && isOwnPhrase(needle, site.call()))
+          .filter(needle ->
+              ofMessage ? hasWords(needle) : !compares && isOwnPhrase(needle, site.call()))
           .forEach(
               needle -> found.add(new Search(site.type(), site.method(), site.call(), needle)));
     }
@@ -267,11 +266,10 @@ final class TextSearches {
 
   private static boolean names(SourceValue member) {
     return member.insns.stream()
-        .anyMatch(
-            origin ->
-                origin instanceof LdcInsnNode name
-                    && MESSAGE.matcher(name.cst.toString()).matches()
-                    && !name.cst.toString().endsWith("details"));
+        .anyMatch(origin ->
+            origin instanceof LdcInsnNode name
+                && MESSAGE.matcher(name.cst.toString()).matches()
+                && !name.cst.toString().endsWith("details"));
   }
 
   private static List<SourceValue> top(Frame<SourceValue> frame, int count) {

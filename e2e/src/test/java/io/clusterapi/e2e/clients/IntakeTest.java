@@ -181,15 +181,14 @@ class IntakeTest {
       assertThat(value("repeat")).hasValue("b");
       Awaitility.await()
           .atMost(Settings.patience())
-          .until(
-              () ->
-                  !admin
-                      .describeConfigs(List.of(topic))
-                      .all()
-                      .get()
-                      .get(topic)
-                      .get(limit.name())
-                      .isDefault());
+          .until(() ->
+              !admin
+                  .describeConfigs(List.of(topic))
+                  .all()
+                  .get()
+                  .get(topic)
+                  .get(limit.name())
+                  .isDefault());
     }
     kcat("raised", largest("raised"));
     assertThat(awaitResults("raised", 4)).extracting(ManifestResult::getCode).containsOnly(201);
@@ -230,10 +229,9 @@ class IntakeTest {
         .collect(Collectors.groupingBy(result -> result.getPartition() + "/" + result.getOffset()))
         .values()
         .stream()
-        .filter(
-            all ->
-                all.stream().map(ManifestResult::getIndex).distinct().count()
-                    == all.getFirst().getTotal())
+        .filter(all ->
+            all.stream().map(ManifestResult::getIndex).distinct().count()
+                == all.getFirst().getTotal())
         .count();
   }
 

@@ -127,11 +127,10 @@ class LimitedTokensTest {
     try {
       await()
           .atMost(Settings.patience())
-          .until(
-              () ->
-                  run(admin, asNode + " get --raw /version")
-                      .output()
-                      .contains("cannot read the current ServiceAccounts"));
+          .until(() ->
+              run(admin, asNode + " get --raw /version")
+                  .output()
+                  .contains("cannot read the current ServiceAccounts"));
       ok(admin, "kubectl get clusters");
     } finally {
       local.startService(Component.CONTROL_PLANE);
@@ -147,17 +146,17 @@ class LimitedTokensTest {
         write(
             "all.yaml",
             """
-    apiVersion: rbac.authorization.k8s.io/v1
-    kind: RoleBinding
-    metadata: {name: all}
-    roleRef: {kind: Role, name: all}
-    subjects: [{kind: ServiceAccount, name: owner}]
-    ---
-    apiVersion: rbac.authorization.k8s.io/v1
-    kind: Role
-    metadata: {name: all}
-    rules: [{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]
-    """);
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: RoleBinding
+            metadata: {name: all}
+            roleRef: {kind: Role, name: all}
+            subjects: [{kind: ServiceAccount, name: owner}]
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: Role
+            metadata: {name: all}
+            rules: [{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}]
+            """);
 
     for (String way : List.of("apply", "apply --server-side")) {
       assertThat(refused(owner, "kubectl " + way + " -f " + file))

@@ -66,12 +66,12 @@ class PythonExamplesTest {
   void theSubmitterChangesAClusterAndTheNotifierTellsOfItsEnd() throws IOException {
     String cluster =
         """
-  apiVersion: cluster.x-k8s.io/v1beta2
-  kind: Cluster
-  metadata: {name: shop}
-  spec:
-    infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: shop}
-  """;
+        apiVersion: cluster.x-k8s.io/v1beta2
+        kind: Cluster
+        metadata: {name: shop}
+        spec:
+          infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSCluster, name: shop}
+        """;
     String file = Files.writeString(folder.resolve("shop.yaml"), cluster).toString();
     String wrong =
         Files.writeString(folder.resolve("wrong.yaml"), cluster + "  pause: true\n---\n" + cluster)

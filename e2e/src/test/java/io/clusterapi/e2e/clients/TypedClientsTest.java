@@ -68,18 +68,17 @@ class TypedClientsTest {
             .filter(path -> !path.contains("{"));
 
     assertThat(Stream.concat(REQUESTS.lines(), lists))
-        .allSatisfy(
-            line -> {
-              String[] words = line.split(" ", 2);
-              String method = words.length == 1 ? "GET" : "POST";
-              RawApi.Answer answer =
-                  words.length == 1
-                      ? stack.http().get(line)
-                      : stack.http().send(method, words[0], "application/json", words[1]);
-              assertThat(answer.code()).as(answer::text).isLessThan(300);
-              described.check(
-                  new DescribedAnswers.Exchange(
-                      method, words[0], null, answer.code(), "application/json", answer.text()));
-            });
+        .allSatisfy(line -> {
+          String[] words = line.split(" ", 2);
+          String method = words.length == 1 ? "GET" : "POST";
+          RawApi.Answer answer =
+              words.length == 1
+                  ? stack.http().get(line)
+                  : stack.http().send(method, words[0], "application/json", words[1]);
+          assertThat(answer.code()).as(answer::text).isLessThan(300);
+          described.check(
+              new DescribedAnswers.Exchange(
+                  method, words[0], null, answer.code(), "application/json", answer.text()));
+        });
   }
 }

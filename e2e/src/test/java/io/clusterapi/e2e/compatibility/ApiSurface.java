@@ -84,20 +84,19 @@ final class ApiSurface {
 
   static ObjectNode field(JsonNode schema) {
     ObjectNode field = JsonNodeFactory.instance.objectNode();
-    schema.forEachEntry(
-        (keyword, value) -> {
-          switch (keyword) {
-            case "description", "x-kubernetes-group-version-kind" -> {}
-            case "properties" ->
-                value.forEachEntry((name, child) -> field.set("." + name, field(child)));
-            case "items" -> field.set("[]", field(value));
-            case "additionalProperties" -> field.set(".*", field(value));
-            case "required", "enum" -> field.set(keyword, value.deepCopy());
-            case "$ref" -> field.put("type", value.asText().replaceFirst(".*\\.", ""));
-            default ->
-                field.set(keyword, value.isValueNode() ? value : field.textNode(value.toString()));
-          }
-        });
+    schema.forEachEntry((keyword, value) -> {
+      switch (keyword) {
+        case "description", "x-kubernetes-group-version-kind" -> {}
+        case "properties" ->
+            value.forEachEntry((name, child) -> field.set("." + name, field(child)));
+        case "items" -> field.set("[]", field(value));
+        case "additionalProperties" -> field.set(".*", field(value));
+        case "required", "enum" -> field.set(keyword, value.deepCopy());
+        case "$ref" -> field.put("type", value.asText().replaceFirst(".*\\.", ""));
+        default ->
+            field.set(keyword, value.isValueNode() ? value : field.textNode(value.toString()));
+      }
+    });
     // Its children tell that a field is an object or an array.
     return field.valueStream().anyMatch(JsonNode::isObject) ? field.without("type") : field;
   }

@@ -41,11 +41,10 @@ class CompatibilityTest {
     assertListed(
         released
             .propertyStream()
-            .flatMap(
-                area ->
-                    SurfaceComparison.findBreaks(
-                        area.getKey(), area.getValue(), current.path(area.getKey()))
-                        .stream())
+            .flatMap(area ->
+                SurfaceComparison.findBreaks(
+                    area.getKey(), area.getValue(), current.path(area.getKey()))
+                    .stream())
             .toList());
   }
 

@@ -26,24 +26,22 @@ final class MetricSurface {
 
   static ObjectNode read(Map<Path, String> sources) {
     ObjectNode metrics = JsonNodeFactory.instance.objectNode();
-    sources.forEach(
-        (file, text) -> {
-          String owner = file.getName(file.startsWith("services") ? 1 : 0).toString();
-          for (MatchResult meter : METER.matcher(text).results().toList()) {
-            ObjectNode metric = metrics.withObjectProperty(owner).withObjectProperty(name(meter));
-            // A meter that gets its labels in another statement has all those of its file.
-            boolean complete =
-                meter.group(1).equals("counter")
-                    || (meter.group(3).contains(".register(")
-                        && !meter.group(1).startsWith("Multi"));
-            TAGS.matcher(complete ? meter.group(3) : text)
-                .results()
-                .flatMap(tags -> LABEL.matcher(tags.group()).results())
-                .map(label -> label.group(1))
-                .distinct()
-                .forEach(label -> metric.withArrayProperty("labels").add(label));
-          }
-        });
+    sources.forEach((file, text) -> {
+      String owner = file.getName(file.startsWith("services") ? 1 : 0).toString();
+      for (MatchResult meter : METER.matcher(text).results().toList()) {
+        ObjectNode metric = metrics.withObjectProperty(owner).withObjectProperty(name(meter));
+        // A meter that gets its labels in another statement has all those of its file.
+        boolean complete =
+            meter.group(1).equals("counter")
+                || (meter.group(3).contains(".register(") && !meter.group(1).startsWith("Multi"));
+        TAGS.matcher(complete ? meter.group(3) : text)
+            .results()
+            .flatMap(tags -> LABEL.matcher(tags.group()).results())
+            .map(label -> label.group(1))
+            .distinct()
+            .forEach(label -> metric.withArrayProperty("labels").add(label));
+      }
+    });
     return metrics;
   }
 

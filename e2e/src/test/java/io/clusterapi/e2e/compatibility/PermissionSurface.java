@@ -27,22 +27,19 @@ final class PermissionSurface {
     Set<String> added = words(ApiSurface.fields());
     added.removeAll(words(releasedFields));
     ObjectNode policies = JsonNodeFactory.instance.objectNode();
-    tables.forEach(
-        (file, table) -> {
-          ProviderPolicy policy = new ProviderPolicy(table, (_, _) -> "");
-          ObjectNode features = policies.putObject(LastRelease.baseName(file));
-          for (String feature : policy.features()) {
-            ArrayNode permissions = features.putObject(feature).putArray("required");
-            for (ProviderPolicy.Right right : policy.rights(List.of(feature))) {
-              String resource = right.resource().equals("*") ? "" : right.resource();
-              permissions.add(
-                  String.join(" ", right.action(), resource, right.condition()).strip());
-            }
-            triggers(policy.signs(feature), added)
-                .forEach(
-                    sign -> features.withArrayProperty("required").add(feature + " for " + sign));
-          }
-        });
+    tables.forEach((file, table) -> {
+      ProviderPolicy policy = new ProviderPolicy(table, (_, _) -> "");
+      ObjectNode features = policies.putObject(LastRelease.baseName(file));
+      for (String feature : policy.features()) {
+        ArrayNode permissions = features.putObject(feature).putArray("required");
+        for (ProviderPolicy.Right right : policy.rights(List.of(feature))) {
+          String resource = right.resource().equals("*") ? "" : right.resource();
+          permissions.add(String.join(" ", right.action(), resource, right.condition()).strip());
+        }
+        triggers(policy.signs(feature), added)
+            .forEach(sign -> features.withArrayProperty("required").add(feature + " for " + sign));
+      }
+    });
     return policies;
   }
 

@@ -52,11 +52,10 @@ class PlantedBreaksTest {
     SettingsPage page = SettingsPage.read();
     ObjectNode before = PublicSurface.settings(page);
     page.uses()
-        .replaceAll(
-            use ->
-                use.key().equals("capi.reconcile.at-once")
-                    ? new SettingsInCode.Use(use.module(), use.key(), Optional.of("16"))
-                    : use);
+        .replaceAll(use ->
+            use.key().equals("capi.reconcile.at-once")
+                ? new SettingsInCode.Use(use.module(), use.key(), Optional.of("16"))
+                : use);
 
     assertFinding(
         findBreaks("settings", before, PublicSurface.settings(page)),
@@ -68,10 +67,10 @@ class PlantedBreaksTest {
       delimiter = '|',
       textBlock =
           """
-      "capi.relay.lag" | "capi.relay.backlog" | libs capi_relay_lag: removed
-      .tag("deployment" | .tag("service" | capi_service_expected: labels changed
-      .counter("capi.audit.lost" | .gauge("capi.audit.lost" | capi_audit_lost_total: removed
-      """)
+          "capi.relay.lag" | "capi.relay.backlog" | libs capi_relay_lag: removed
+          .tag("deployment" | .tag("service" | capi_service_expected: labels changed
+          .counter("capi.audit.lost" | .gauge("capi.audit.lost" | capi_audit_lost_total: removed
+          """)
   void aRenamedMetric(String from, String to, String expected) {
     assertFinding(
         findBreaks(
@@ -87,16 +86,16 @@ class PlantedBreaksTest {
       delimiter = '|',
       textBlock =
           """
-      ec2:GetConsoleOutput | ec2:GetConsoleOutput;ec2:New | aws base: newly requires ec2:New
-      [bucket] | [bucket] sshKeyName | newly requires bucket for sshKeyName
-      [bucket] | [new];ec2:New;[bucket] | newly requires new for any manifest
-      [bucket] | [new?] AWSMachine;ec2:New;[bucket] | newly requires new for AWSMachine
-      [private-dns] &machines | [private-dns] | newly requires private-dns for type=Internal
-      [bucket] | [new] placementGroupName;ec2:New;[bucket] |
-      ec2:GetConsoleOutput | ; |
-      ec2:GetConsoleOutput | ec2:GetConsoleOutput arn:*:ec2:*:*:instance/* |
-      ec2:GetConsoleOutput | ec2:New arn:*:ec2:*:*:instance/* | aws base: newly requires ec2:New
-      """)
+          ec2:GetConsoleOutput | ec2:GetConsoleOutput;ec2:New | aws base: newly requires ec2:New
+          [bucket] | [bucket] sshKeyName | newly requires bucket for sshKeyName
+          [bucket] | [new];ec2:New;[bucket] | newly requires new for any manifest
+          [bucket] | [new?] AWSMachine;ec2:New;[bucket] | newly requires new for AWSMachine
+          [private-dns] &machines | [private-dns] | newly requires private-dns for type=Internal
+          [bucket] | [new] placementGroupName;ec2:New;[bucket] |
+          ec2:GetConsoleOutput | ; |
+          ec2:GetConsoleOutput | ec2:GetConsoleOutput arn:*:ec2:*:*:instance/* |
+          ec2:GetConsoleOutput | ec2:New arn:*:ec2:*:*:instance/* | aws base: newly requires ec2:New
+          """)
   void aNewRequiredPermission(String from, String to, String expected) {
     ObjectNode fields = ApiSurface.fields();
     fields
@@ -117,19 +116,19 @@ class PlantedBreaksTest {
       delimiter = '|',
       textBlock =
           """
-      {properties: {a: {}}} | {properties: {b: {}}} | .a: removed
-      {required: [a]} | {required: [a, b]} | newly requires b
-      {items: {enum: [A, B]}} | {items: {enum: [A]}} | []: enum changed
-      {} | {enum: [A]} | enum changed from none
-      {maxLength: 9} | {maxLength: 8} | maxLength changed
-      {minimum: 0} | {minimum: 1} | minimum changed
-      {} | {pattern: a} | pattern changed
-      {type: string} | {type: integer} | type changed
-      {default: [a]} | {default: [a, b]} | default changed
-      {} | {properties: {a: {required: [b]}}} |
-      {enum: [A], maximum: 1, minimum: 1} | {enum: [A, B], maximum: 2, minimum: 0} |
-      {required: [a], enum: [A], pattern: a, description: a} | {} |
-      """)
+          {properties: {a: {}}} | {properties: {b: {}}} | .a: removed
+          {required: [a]} | {required: [a, b]} | newly requires b
+          {items: {enum: [A, B]}} | {items: {enum: [A]}} | []: enum changed
+          {} | {enum: [A]} | enum changed from none
+          {maxLength: 9} | {maxLength: 8} | maxLength changed
+          {minimum: 0} | {minimum: 1} | minimum changed
+          {} | {pattern: a} | pattern changed
+          {type: string} | {type: integer} | type changed
+          {default: [a]} | {default: [a, b]} | default changed
+          {} | {properties: {a: {required: [b]}}} |
+          {enum: [A], maximum: 1, minimum: 1} | {enum: [A, B], maximum: 2, minimum: 0} |
+          {required: [a], enum: [A], pattern: a, description: a} | {} |
+          """)
   void aChangedField(String before, String after, String expected) {
     assertFinding(findBreaks("fields", type(before), type(after)), expected);
   }
@@ -140,22 +139,22 @@ class PlantedBreaksTest {
       delimiter = '|',
       textBlock =
           """
-      commands | {capi: {up: {--detach: {}}}} | {capi: {up: {}}} | ./capi up --detach
-      settings | {capi.a: {default: 1}} | {capi.a: {default: 2}} | capi.a
-      settings | {} | {required: [capi.a]} | capi.a
-      routes | {/a: {GET: {query: [b]}}} | {/a: {GET: {}}} | GET /a
-      routes | {/a: {/b PUT: {}}} | {/a: {/b PUT: {required: [a body]}}} | PUT /a/b
-      routes | {/a: {GET: {}}} | {} | /a
-      fields | {io.v1.A: {.spec: {.b: {}}}} | {io.v1.A: {.spec: {}}} | A.spec.b
-      fields | {io.v1.A: {.spec: {}}} | {io.v1.A: {.spec: {required: [b]}}} | A.spec.b
-      metrics | {libs: {capi_a: {labels: [b]}}} | {libs: {capi_a: {}}} | capi_a
-      names | {reason: {Gone: {}}} | {reason: {}} | Gone
-      names | {short name: {ma for Machine: {}}} | {short name: {}} | ma;Machine
-      topics | {capi.a.v1: {cleanup: delete}} | {capi.a.v1: {cleanup: compact}} | capi.a.v1
-      permissions | {aws: {base: {}}} | {aws: {base: {required: ["ec2:New arn:a"]}}} | ec2:New
-      permissions | {aws: {}} | {aws: {required: [spot for any manifest]}} | aws;spot
-      permissions | {aws: {}} | {aws: {required: [spot for a=B with pools]}} | aws;spot;a=B
-      """)
+          commands | {capi: {up: {--detach: {}}}} | {capi: {up: {}}} | ./capi up --detach
+          settings | {capi.a: {default: 1}} | {capi.a: {default: 2}} | capi.a
+          settings | {} | {required: [capi.a]} | capi.a
+          routes | {/a: {GET: {query: [b]}}} | {/a: {GET: {}}} | GET /a
+          routes | {/a: {/b PUT: {}}} | {/a: {/b PUT: {required: [a body]}}} | PUT /a/b
+          routes | {/a: {GET: {}}} | {} | /a
+          fields | {io.v1.A: {.spec: {.b: {}}}} | {io.v1.A: {.spec: {}}} | A.spec.b
+          fields | {io.v1.A: {.spec: {}}} | {io.v1.A: {.spec: {required: [b]}}} | A.spec.b
+          metrics | {libs: {capi_a: {labels: [b]}}} | {libs: {capi_a: {}}} | capi_a
+          names | {reason: {Gone: {}}} | {reason: {}} | Gone
+          names | {short name: {ma for Machine: {}}} | {short name: {}} | ma;Machine
+          topics | {capi.a.v1: {cleanup: delete}} | {capi.a.v1: {cleanup: compact}} | capi.a.v1
+          permissions | {aws: {base: {}}} | {aws: {base: {required: ["ec2:New arn:a"]}}} | ec2:New
+          permissions | {aws: {}} | {aws: {required: [spot for any manifest]}} | aws;spot
+          permissions | {aws: {}} | {aws: {required: [spot for a=B with pools]}} | aws;spot;a=B
+          """)
   void aListedBreakIsAccepted(String area, String before, String after, String names) {
     assertAcceptedOnlyBy(
         names, findBreaks(area, ClassCluster.yaml(before), ClassCluster.yaml(after)));
@@ -166,10 +165,10 @@ class PlantedBreaksTest {
       delimiter = '|',
       textBlock =
           """
-      'instanceType: ' | 'instanceType: x' | instanceType
-      'instanceType: ' | 'tenancy: host\\n      instanceType: ' | tenancy
-      'kind: KubeadmConfigTemplate\\nmeta' | 'kind: Other\\nmeta' | KubeadmConfigTemplate
-      """)
+          'instanceType: ' | 'instanceType: x' | instanceType
+          'instanceType: ' | 'tenancy: host\\n      instanceType: ' | tenancy
+          'kind: KubeadmConfigTemplate\\nmeta' | 'kind: Other\\nmeta' | KubeadmConfigTemplate
+          """)
   void aListedChangeOfATemplateIsAccepted(String from, String to, String name) {
     String text = Manual.text(LastRelease.MANIFESTS.resolve("aws-default.yaml"));
     String edited = text.replace(from.translateEscapes(), to.translateEscapes());
@@ -185,16 +184,16 @@ class PlantedBreaksTest {
       delimiter = ';',
       textBlock =
           """
-      | `capi.a` is gone | Use `capi.b` | One name |;
-      | `capi.a` is gone | | One name |; In the row with `capi.a`, add the step
-      | `capi.a` is gone | None | One name |; In the row with `capi.a`, add the step
-      | `capi.a` is gone |; In the row with `capi.a`, add the step
-      | `capi.a` is gone | Use `capi.b` | - |; In the row with `capi.a`, add what users gain
-      | capi.a is gone | Use `capi.b` | One name |; add a row with `capi.a`
-      | `capi.b` is gone | Use `capi.a` | One name |; add a row with `capi.a`
-      | `capi`, `capi.*` and `capi.a.b` | Remove them | One name |; add a row with `capi.a`
-      `capi.a` is gone, so use `capi.b`; add a row with `capi.a`
-      """)
+          | `capi.a` is gone | Use `capi.b` | One name |;
+          | `capi.a` is gone | | One name |; In the row with `capi.a`, add the step
+          | `capi.a` is gone | None | One name |; In the row with `capi.a`, add the step
+          | `capi.a` is gone |; In the row with `capi.a`, add the step
+          | `capi.a` is gone | Use `capi.b` | - |; In the row with `capi.a`, add what users gain
+          | capi.a is gone | Use `capi.b` | One name |; add a row with `capi.a`
+          | `capi.b` is gone | Use `capi.a` | One name |; add a row with `capi.a`
+          | `capi`, `capi.*` and `capi.a.b` | Remove them | One name |; add a row with `capi.a`
+          `capi.a` is gone, so use `capi.b`; add a row with `capi.a`
+          """)
   void aRowNeedsTheNameAStepAndAGain(String row, String expected) {
     assertText(notes(row).findOmissions(List.of(REMOVED_SETTING)), expected);
   }

@@ -47,9 +47,8 @@ final class PublicSurface {
     Manual.yaml(ALERTS).findValuesAsText("alert").forEach(names.putObject("alert")::putObject);
     for (Kind kind : Kinds.all()) {
       kind.shortNames()
-          .forEach(
-              name ->
-                  names.withObjectProperty("short name").putObject(name + " for " + kind.kind()));
+          .forEach(name ->
+              names.withObjectProperty("short name").putObject(name + " for " + kind.kind()));
     }
     for (Topic topic : Topics.ALL) {
       // A text and no list, since a consumer may misread a further type of record.
@@ -97,9 +96,8 @@ final class PublicSurface {
     Pattern.compile("<module>((?:libs|services)/[^<]+)")
         .matcher(Manual.text(Manual.ROOT.resolve("pom.xml")))
         .results()
-        .flatMap(
-            module ->
-                LastRelease.files(Manual.ROOT.resolve(module.group(1) + "/src/main")).stream())
+        .flatMap(module ->
+            LastRelease.files(Manual.ROOT.resolve(module.group(1) + "/src/main")).stream())
         .filter(file -> file.toString().matches(path))
         .forEach(file -> found.put(Manual.ROOT.relativize(file), Manual.text(file)));
     found.values().removeIf(text -> !text.contains(content));

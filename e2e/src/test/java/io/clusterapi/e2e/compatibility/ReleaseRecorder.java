@@ -38,11 +38,9 @@ final class ReleaseRecorder {
         Topics.recordClasses()
             .map(ReleasedSchemas::schemaOf)
             .distinct()
-            .map(
-                schema ->
-                    "%s-%016x.avsc\n"
-                        .formatted(
-                            schema.getName(), SchemaNormalization.parsingFingerprint64(schema)))
+            .map(schema ->
+                "%s-%016x.avsc\n"
+                    .formatted(schema.getName(), SchemaNormalization.parsingFingerprint64(schema)))
             .sorted()
             .collect(Collectors.joining()));
     for (ProviderDescriptor provider : ProviderCatalog.all()) {

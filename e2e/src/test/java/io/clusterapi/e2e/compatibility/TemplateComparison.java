@@ -72,12 +72,11 @@ final class TemplateComparison {
     }
     return inputs
         .flatMap(input -> findChanges(input, before.at(input), after.at(input)))
-        .map(
-            field ->
-                newBreak(
-                    manifest,
-                    "%s changes %s, which replaces Machines".formatted(place, field),
-                    field.replaceFirst(".*/", "")));
+        .map(field ->
+            newBreak(
+                manifest,
+                "%s changes %s, which replaces Machines".formatted(place, field),
+                field.replaceFirst(".*/", "")));
   }
 
   /** The paths of the values that differ. A list is one value. */

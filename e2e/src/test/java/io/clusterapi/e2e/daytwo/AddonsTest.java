@@ -37,33 +37,33 @@ class AddonsTest {
   private static final String NAMESPACE = "default";
   private static final String CHART =
       """
-    apiVersion: addons.cluster.x-k8s.io/v1alpha1
-    kind: HelmChartProxy
-    metadata: {name: demo, namespace: default}
-    spec:
-      clusterSelector: {matchExpressions: [{key: ring, operator: Exists}]}
-      repoURL: https://charts.example
-      chartName: demo
-      version: "%s"
-      options: {wait: true}
-      valuesFrom: [{secretName: values}]
-      valuesTemplate: |
-        inline: sesame-inline
-        facts: {{ .Cluster.metadata.name }} {{ .ControlPlane.kind }} {{ .InfraCluster.kind }}
-    """;
+      apiVersion: addons.cluster.x-k8s.io/v1alpha1
+      kind: HelmChartProxy
+      metadata: {name: demo, namespace: default}
+      spec:
+        clusterSelector: {matchExpressions: [{key: ring, operator: Exists}]}
+        repoURL: https://charts.example
+        chartName: demo
+        version: "%s"
+        options: {wait: true}
+        valuesFrom: [{secretName: values}]
+        valuesTemplate: |
+          inline: sesame-inline
+          facts: {{ .Cluster.metadata.name }} {{ .ControlPlane.kind }} {{ .InfraCluster.kind }}
+      """;
   private static final String TEMPLATE =
       """
-    apiVersion: apps/v1
-    kind: DaemonSet
-    metadata:
-      name: demo
-      annotations: {shown: "{{ .Values.facts }} {{ .Values.word }}"}
-    spec:
-      selector: {matchLabels: {app: demo}}
-      template:
-        metadata: {labels: {app: demo}}
-        spec: {tolerations: [{operator: Exists}], containers: [{name: a, image: "a:{{ .Chart.Version }}"}]}
-    """;
+      apiVersion: apps/v1
+      kind: DaemonSet
+      metadata:
+        name: demo
+        annotations: {shown: "{{ .Values.facts }} {{ .Values.word }}"}
+      spec:
+        selector: {matchLabels: {app: demo}}
+        template:
+          metadata: {labels: {app: demo}}
+          spec: {tolerations: [{operator: Exists}], containers: [{name: a, image: "a:{{ .Chart.Version }}"}]}
+      """;
 
   @TempDir Path folder;
   private Stack plane;
@@ -147,14 +147,14 @@ class AddonsTest {
   private void upgradeInStages() throws Exception {
     apply(
         """
-     apiVersion: operations.clusterapi.io/v1alpha1
-     kind: RolloutPolicy
-     metadata: {name: fleet, namespace: default}
-     spec:
-       stages:
-       - {name: canary, clusterSelector: {matchLabels: {ring: canary}}}
-       - {name: rest, clusterSelector: {}, approval: Manual}
-     """);
+        apiVersion: operations.clusterapi.io/v1alpha1
+        kind: RolloutPolicy
+        metadata: {name: fleet, namespace: default}
+        spec:
+          stages:
+          - {name: canary, clusterSelector: {matchLabels: {ring: canary}}}
+          - {name: rest, clusterSelector: {}, approval: Manual}
+        """);
     Path file = Files.writeString(folder.resolve("chart.yaml"), CHART.formatted("1.1.0"));
     assertThat(clusterctl(0, "rollout plan -f " + file))
         .contains("Helm upgrades release default/demo", "0 machines in 2 clusters");
@@ -208,28 +208,23 @@ class AddonsTest {
         .atMost(Settings.patience())
         .pollInterval(Duration.ofMillis(500))
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              List<ObjectNode> releases =
-                  plane
-                      .api()
-                      .list(
-                          ADDONS,
-                          "HelmReleaseProxy",
-                          NAMESPACE,
-                          Groups.CLUSTER_NAME_LABEL + "=" + name)
-                      .items();
-              assertThat(
-                      releases.stream()
-                          .map(
-                              release ->
-                                  Conditions.reason(Conditions.read(release), "Ready")
-                                      + " "
-                                      + release.at("/status/version").asText())
-                          .collect(Collectors.joining()))
-                  .as("%s", releases)
-                  .isEqualTo(state);
-            });
+        .untilAsserted(() -> {
+          List<ObjectNode> releases =
+              plane
+                  .api()
+                  .list(
+                      ADDONS, "HelmReleaseProxy", NAMESPACE, Groups.CLUSTER_NAME_LABEL + "=" + name)
+                  .items();
+          assertThat(
+                  releases.stream()
+                      .map(release ->
+                          Conditions.reason(Conditions.read(release), "Ready")
+                              + " "
+                              + release.at("/status/version").asText())
+                      .collect(Collectors.joining()))
+              .as("%s", releases)
+              .isEqualTo(state);
+        });
   }
 
   private Optional<String> readWorkload(String name) throws IOException {

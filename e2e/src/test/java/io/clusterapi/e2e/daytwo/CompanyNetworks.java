@@ -89,12 +89,8 @@ final class CompanyNetworks {
     send(request.PUT(BodyPublishers.ofString(body.replace('\'', '"'))));
     Awaitility.await(path)
         .atMost(Settings.patience())
-        .until(
-            () ->
-                send(request.GET())
-                    .at("/properties/provisioningState")
-                    .asText()
-                    .equals("Succeeded"));
+        .until(() ->
+            send(request.GET()).at("/properties/provisioningState").asText().equals("Succeeded"));
   }
 
   private HttpRequest.Builder request(String path) {

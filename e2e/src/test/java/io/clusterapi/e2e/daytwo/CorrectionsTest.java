@@ -119,13 +119,11 @@ class CorrectionsTest {
       // Templates are immutable, so the correction has other names.
       mistaken.findParents("kind").stream()
           .filter(one -> one.path("kind").asText().endsWith("MachineTemplate"))
-          .filter(
-              _ ->
-                  objects.stream()
-                      .anyMatch(
-                          one ->
-                              one.path("kind").asText().endsWith("MachineTemplate")
-                                  && one.toString().contains(right)))
+          .filter(_ ->
+              objects.stream()
+                  .anyMatch(one ->
+                      one.path("kind").asText().endsWith("MachineTemplate")
+                          && one.toString().contains(right)))
           .map(one -> (ObjectNode) (one.has("metadata") ? one.get("metadata") : one))
           .filter(one -> one.has("name"))
           .forEach(one -> one.put("name", one.path("name").asText() + "-typo"));

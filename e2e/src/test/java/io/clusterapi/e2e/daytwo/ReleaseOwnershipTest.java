@@ -263,22 +263,20 @@ class ReleaseOwnershipTest {
     Awaitility.await()
         .atMost(Duration.ofSeconds(30))
         .pollInterval(Duration.ofSeconds(2))
-        .untilAsserted(
-            () -> {
-              List<ObjectNode> releases =
-                  stack.api().list(ADDONS, RELEASE, cluster.namespace()).items();
-              assertThat(releases)
-                  .as(
-                      "%s",
-                      releases.stream()
-                          .map(release -> release.at("/status/conditions/0/message"))
-                          .toList())
-                  .map(
-                      release ->
-                          release.at("/spec/releaseName").asText()
-                              + " "
-                              + Conditions.reason(Conditions.read(release), "Ready"))
-                  .containsExactly(states);
-            });
+        .untilAsserted(() -> {
+          List<ObjectNode> releases =
+              stack.api().list(ADDONS, RELEASE, cluster.namespace()).items();
+          assertThat(releases)
+              .as(
+                  "%s",
+                  releases.stream()
+                      .map(release -> release.at("/status/conditions/0/message"))
+                      .toList())
+              .map(release ->
+                  release.at("/spec/releaseName").asText()
+                      + " "
+                      + Conditions.reason(Conditions.read(release), "Ready"))
+              .containsExactly(states);
+        });
   }
 }

@@ -166,12 +166,9 @@ class ReportedDayTwoFilesTest {
     user.createSmall();
     user.createStore();
     String protection = "operations.clusterapi.io/deletion-protection";
-    assertThatThrownBy(
-            () ->
-                user.patch(
-                    "Cluster",
-                    "small",
-                    "metadata: {labels: {tier: prod, " + protection + ": 'true'}}"))
+    assertThatThrownBy(() ->
+            user.patch(
+                "Cluster", "small", "metadata: {labels: {tier: prod, " + protection + ": 'true'}}"))
         .isInstanceOf(Failure.class)
         .hasMessageContaining("use the annotation " + protection);
     user.patch("Cluster", "small", "metadata: {labels: {tier: prod}}");
@@ -362,9 +359,8 @@ class ReportedDayTwoFilesTest {
             user.list(VSPHERE, "VSphereMachine").stream()
                     .filter(
                         machine -> !machine.at("/status/initialization/provisioned").asBoolean())
-                    .filter(
-                        machine ->
-                            machine.path("status").toString().contains("rejected the credentials"))
+                    .filter(machine ->
+                        machine.path("status").toString().contains("rejected the credentials"))
                     .count()
                 == 2);
 

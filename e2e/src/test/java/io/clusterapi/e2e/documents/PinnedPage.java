@@ -21,15 +21,14 @@ final class PinnedPage {
 
   static String render() {
     return PinnedFacts.all().stream()
-        .map(
-            fact ->
-                "| `%s` | %s | %s | %s | %s |\n"
-                    .formatted(
-                        fact.name(),
-                        fact.value().replace(" ", ", "),
-                        fact.meaning(),
-                        fact.source(),
-                        fact.date()))
+        .map(fact ->
+            "| `%s` | %s | %s | %s | %s |\n"
+                .formatted(
+                    fact.name(),
+                    fact.value().replace(" ", ", "),
+                    fact.meaning(),
+                    fact.source(),
+                    fact.date()))
         .collect(Collectors.joining("", HEAD, ""));
   }
 }

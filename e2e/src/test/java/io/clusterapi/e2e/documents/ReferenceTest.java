@@ -51,18 +51,15 @@ class ReferenceTest {
   @Test
   void everySettingHasATypeThatAcceptsItsDefault() {
     assertThat(page.settings())
-        .allSatisfy(
-            setting ->
-                assertThat(SettingCatalog.typeOf(setting.key().replaceAll("<[a-z]+>", "gateway")))
-                    .as("the line of %s in the launcher's types.txt", setting.key())
-                    .isPresent());
+        .allSatisfy(setting ->
+            assertThat(SettingCatalog.typeOf(setting.key().replaceAll("<[a-z]+>", "gateway")))
+                .as("the line of %s in the launcher's types.txt", setting.key())
+                .isPresent());
     assertThat(page.uses())
-        .allSatisfy(
-            use ->
-                assertThat(
-                        use.standard()
-                            .flatMap(value -> SettingCatalog.findProblem(use.key(), value)))
-                    .isEmpty());
+        .allSatisfy(use ->
+            assertThat(
+                    use.standard().flatMap(value -> SettingCatalog.findProblem(use.key(), value)))
+                .isEmpty());
   }
 
   @Test
@@ -80,12 +77,11 @@ class ReferenceTest {
     assertThat(page.settings()).extracting(Setting::section).isSubsetOf(SettingsPage.SECTIONS);
     assertThat(page.settings()).extracting(Setting::meaning).doesNotContain("");
     assertThat(page.settings())
-        .filteredOn(
-            setting ->
-                page.uses().stream()
-                    .filter(setting::describes)
-                    .map(Use::module)
-                    .noneMatch(setting.module()::equals))
+        .filteredOn(setting ->
+            page.uses().stream()
+                .filter(setting::describes)
+                .map(Use::module)
+                .noneMatch(setting.module()::equals))
         .as("entries of a settings.yaml whose module does not read them")
         .isEmpty();
   }

@@ -38,10 +38,9 @@ class RunbooksTest {
   @Test
   void eachAlertLinksToItsRunbook() {
     assertThat(alerts)
-        .allSatisfy(
-            alert ->
-                assertThat(alert.at("/annotations/runbook").asText())
-                    .isEqualTo(PAGE + "#" + Manual.anchor(alert.path("alert").asText())));
+        .allSatisfy(alert ->
+            assertThat(alert.at("/annotations/runbook").asText())
+                .isEqualTo(PAGE + "#" + Manual.anchor(alert.path("alert").asText())));
   }
 
   @Test
@@ -62,9 +61,8 @@ class RunbooksTest {
   @Test
   void eachRunbookHasMeaningImpactAndSteps() {
     assertThat(runbooks)
-        .allSatisfy(
-            runbook ->
-                assertThat(runbook)
-                    .containsSubsequence("**Meaning:** ", "**Impact:** ", "\n1. ", "```sh"));
+        .allSatisfy(runbook ->
+            assertThat(runbook)
+                .containsSubsequence("**Meaning:** ", "**Impact:** ", "\n1. ", "```sh"));
   }
 }

@@ -95,13 +95,12 @@ public record SettingsPage(List<Setting> settings, List<Use> uses) {
       settings.stream()
           .filter(setting -> setting.section().equals(section))
           .sorted(Comparator.comparing(Setting::key))
-          .forEach(
-              setting ->
-                  page.append(
-                      Manual.row(
-                          "`" + setting.key() + "`",
-                          defaultInCode(setting).or(setting::standard).orElse("none"),
-                          setting.meaning())));
+          .forEach(setting ->
+              page.append(
+                  Manual.row(
+                      "`" + setting.key() + "`",
+                      defaultInCode(setting).or(setting::standard).orElse("none"),
+                      setting.meaning())));
     }
     return page.toString();
   }

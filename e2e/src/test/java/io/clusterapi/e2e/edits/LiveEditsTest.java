@@ -80,13 +80,12 @@ class LiveEditsTest {
     String name = subject.kindName() + " " + share.fields().getFirst();
     long start = System.nanoTime();
     try (SimulatedRun run = new SimulatedRun("LiveEdits-" + name.replace(' ', '-'), 0)) {
-      run.inside(
-          () -> {
-            Stack stack = Stack.start(run.folder(), List.of(subject.provider()), Map.of());
-            new EditRun(stack, subject, (field, result) -> record(subject, field, result))
-                .play(new ArrayDeque<>(share.fields()));
-            return null;
-          });
+      run.inside(() -> {
+        Stack stack = Stack.start(run.folder(), List.of(subject.provider()), Map.of());
+        new EditRun(stack, subject, (field, result) -> record(subject, field, result))
+            .play(new ArrayDeque<>(share.fields()));
+        return null;
+      });
     } catch (Throwable failure) {
       failures.add("The share that begins with " + name + " failed: " + failure);
       failure.printStackTrace(System.out);

@@ -144,12 +144,11 @@ final class RunningState {
     add(label + " label", object.at("/metadata/labels"));
     object
         .at("/metadata/annotations")
-        .forEachEntry(
-            (key, value) -> {
-              if (!HISTORY.matcher(key).find()) {
-                add(label + " annotation." + key, value);
-              }
-            });
+        .forEachEntry((key, value) -> {
+          if (!HISTORY.matcher(key).find()) {
+            add(label + " annotation." + key, value);
+          }
+        });
   }
 
   private void addItem(String label, JsonNode document) {

@@ -132,7 +132,8 @@ record Subject(String provider, String flavor, String kindName) {
     ObjectNode poolClass =
         find(manifest, "ClusterClass").withArray("/spec/workers/machinePools").addObject();
     poolClass.put("class", "pool");
-    manifest.addFirst(toTemplate(find(pool, "AWSMachinePool"), poolClass.putObject("infrastructure")));
+    manifest.addFirst(
+        toTemplate(find(pool, "AWSMachinePool"), poolClass.putObject("infrastructure")));
     manifest.addFirst(toTemplate(find(pool, "KubeadmConfig"), poolClass.putObject("bootstrap")));
     find(manifest, "Cluster")
         .withArray("/spec/topology/workers/machinePools")

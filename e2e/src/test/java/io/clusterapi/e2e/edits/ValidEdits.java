@@ -49,11 +49,10 @@ final class ValidEdits {
   /** An edit that the rules forbid because of this field, or of the section that contains it. */
   Optional<Edit> findForbidden(String field) {
     return candidatesOf(field, List.of()).stream()
-        .filter(
-            edit ->
-                errorsOf(edit).stream()
-                    .filter(error -> error.type() == FieldError.Type.FORBIDDEN)
-                    .anyMatch(error -> isIn(pathOf(error), field)))
+        .filter(edit ->
+            errorsOf(edit).stream()
+                .filter(error -> error.type() == FieldError.Type.FORBIDDEN)
+                .anyMatch(error -> isIn(pathOf(error), field)))
         .findFirst();
   }
 

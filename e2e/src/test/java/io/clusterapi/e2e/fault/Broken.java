@@ -34,7 +34,8 @@ final class Broken {
         run,
         """
         [{"action":"ec2:RunInstances","kind":"fail-after","count":4},
-         {"action":"ec2:DescribeInstances","kind":"stale","millis":6000}]""");
+         {"action":"ec2:DescribeInstances","kind":"stale","millis":6000}]\
+        """);
     FaultCluster cluster = run.cluster("aws", 1, 1).apply();
     run.converge(Duration.ofSeconds(90), cluster);
     faults(run, "[]");
@@ -128,23 +129,22 @@ final class Broken {
     AtomicInteger counted = new AtomicInteger();
     ExecutorService threads = Executors.newFixedThreadPool(8);
     for (int i = 0; i < 8; i++) {
-      threads.submit(
-          () -> {
-            for (int n = 0; n < 20; n++) {
-              Answer read = run.stack().http().get(maps + "/counter");
-              ObjectNode next = (ObjectNode) read.json();
-              int value = next.at("/data/n").asInt() + 1;
-              next.withObjectProperty("data").put("n", Integer.toString(value));
-              Answer put =
-                  run.stack()
-                      .http()
-                      .send("PUT", maps + "/counter", "application/json", next.toString());
-              if (put.code() == 200) {
-                counted.incrementAndGet();
-              }
-            }
-            return null;
-          });
+      threads.submit(() -> {
+        for (int n = 0; n < 20; n++) {
+          Answer read = run.stack().http().get(maps + "/counter");
+          ObjectNode next = (ObjectNode) read.json();
+          int value = next.at("/data/n").asInt() + 1;
+          next.withObjectProperty("data").put("n", Integer.toString(value));
+          Answer put =
+              run.stack()
+                  .http()
+                  .send("PUT", maps + "/counter", "application/json", next.toString());
+          if (put.code() == 200) {
+            counted.incrementAndGet();
+          }
+        }
+        return null;
+      });
     }
     threads.shutdown();
     if (!threads.awaitTermination(2, TimeUnit.MINUTES)) {

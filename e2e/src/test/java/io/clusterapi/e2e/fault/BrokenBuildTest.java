@@ -47,21 +47,20 @@ class BrokenBuildTest {
     String build = broken ? "broken" : "whole";
     List<String> clouds = List.of(protection == Protection.LOOK_UP_FIRST ? "maas" : "aws");
     try (SimulatedRun simulation = new SimulatedRun(build + "-" + protection, Settings.seed())) {
-      return simulation.inside(
-          () -> {
-            Stack stack = Stack.start(simulation.folder(), clouds, Map.of());
-            SimulatedRules rules = new SimulatedRules(stack.plane());
-            try {
-              if (broken) {
-                for (Component service : protection.services()) {
-                  rules.install(service, protection.rules(service));
-                }
-              }
-              return judged(stack, protection, build);
-            } finally {
-              rules.removeAll();
+      return simulation.inside(() -> {
+        Stack stack = Stack.start(simulation.folder(), clouds, Map.of());
+        SimulatedRules rules = new SimulatedRules(stack.plane());
+        try {
+          if (broken) {
+            for (Component service : protection.services()) {
+              rules.install(service, protection.rules(service));
             }
-          });
+          }
+          return judged(stack, protection, build);
+        } finally {
+          rules.removeAll();
+        }
+      });
     }
   }
 

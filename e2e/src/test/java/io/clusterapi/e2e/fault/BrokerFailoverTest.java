@@ -191,12 +191,11 @@ class BrokerFailoverTest {
   private static void awaitPublished(List<EmbeddedKafka> brokers, Set<String> names) {
     await("all acknowledged writes on " + TOPIC)
         .atMost(Settings.patience())
-        .until(
-            () ->
-                TopicContents.read(addresses(brokers), TOPIC::equals).stream()
-                    .map(record -> RecordKey.parse(record.key()).name())
-                    .collect(Collectors.toSet())
-                    .containsAll(names));
+        .until(() ->
+            TopicContents.read(addresses(brokers), TOPIC::equals).stream()
+                .map(record -> RecordKey.parse(record.key()).name())
+                .collect(Collectors.toSet())
+                .containsAll(names));
   }
 
   private static String addresses(List<EmbeddedKafka> brokers) {

@@ -46,12 +46,11 @@ class BrokerLossTest {
       loseATopic();
       // The standby, which has never read or written a record, takes over. The gateway reaches it
       // through the other process.
-      loseTheTail(
-          () -> {
-            local.kill(Component.MACHINE);
-            Standby.awaitLeader(standby.port());
-            local.startService(Component.MACHINE);
-          });
+      loseTheTail(() -> {
+        local.kill(Component.MACHINE);
+        Standby.awaitLeader(standby.port());
+        local.startService(Component.MACHINE);
+      });
       aStaleOffsetSkipsNoSubmission();
     }
   }
@@ -159,26 +158,23 @@ class BrokerLossTest {
   }
 
   private void submit(List<String> names) {
-    names.forEach(
-        name ->
-            new ManifestTopic(stack)
-                .submit(
-                    "notes",
-                    "apply",
-                    "{apiVersion: v1, kind: ConfigMap, metadata: {namespace: loss, name: %s}}"
-                        .formatted(name)
-                        .replaceAll("(\\w+)", "\"$1\""),
-                    0));
+    names.forEach(name ->
+        new ManifestTopic(stack)
+            .submit(
+                "notes",
+                "apply",
+                "{apiVersion: v1, kind: ConfigMap, metadata: {namespace: loss, name: %s}}"
+                    .formatted(name)
+                    .replaceAll("(\\w+)", "\"$1\""),
+                0));
   }
 
   private void awaitConfigMaps(List<String> names) {
     Awaitility.await("the ConfigMaps " + names)
         .atMost(Settings.patience())
-        .until(
-            () ->
-                names.stream()
-                    .allMatch(
-                        name -> stack.api().get("v1", "ConfigMap", "loss", name).isPresent()));
+        .until(() ->
+            names.stream()
+                .allMatch(name -> stack.api().get("v1", "ConfigMap", "loss", name).isPresent()));
   }
 
   /** Halves the logs of these partitions, as a power cut may. The groups keep their offsets. */

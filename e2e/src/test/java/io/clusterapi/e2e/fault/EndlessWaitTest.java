@@ -104,9 +104,8 @@ class EndlessWaitTest {
     Thread.sleep(Duration.ofMinutes(10).toMillis());
     cluster.awaitReady(1, 1);
     assertThat(stack.api().get(TestCluster.CORE, "MachineHealthCheck", "endless", "workers"))
-        .hasValueSatisfying(
-            check ->
-                assertThat(check.findValuesAsText("reason")).doesNotContain("ReplacementFailed"));
+        .hasValueSatisfying(check ->
+            assertThat(check.findValuesAsText("reason")).doesNotContain("ReplacementFailed"));
     assertThatThrownBy(stack::close)
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("is overdue, although no fault was injected", "NodePending");

@@ -40,7 +40,8 @@ class FaultCheckerTest {
                   """
                   {"name":"c","namespace":"n","infrastructure":"aws","deleteAsked":"%s","gone":"%s",
                    "wants":[{"at":"%s","what":"want","controlPlane":1,"workers":1,"surge":0},
-                            {"at":"%s","what":"reached","controlPlane":1,"workers":1,"surge":0}]}"""
+                            {"at":"%s","what":"reached","controlPlane":1,"workers":1,"surge":0}]}\
+                  """
                       .formatted(at(30), at(40), at(10), at(20))));
       ledger(1, 11, "vpc", "vpc-1", "c-vpc", "create", "");
       ledger(2, 12, "instance", "i-1", "c-control-plane-a", "create", "u1");
@@ -64,7 +65,8 @@ class FaultCheckerTest {
           json(
               """
               {"tick":%d,"time":"%s",%s,"type":"%s","id":"%s","name":"%s","action":"%s",
-               "tags":{"%s":"owned","capi.clusterapi.io/owner-uid":"%s"}}"""
+               "tags":{"%s":"owned","capi.clusterapi.io/owner-uid":"%s"}}\
+              """
                   .formatted(tick, at(second), AWS, type, id, name, action, CLUSTER_TAG, owner)));
     }
 
@@ -74,7 +76,8 @@ class FaultCheckerTest {
               """
               {"tick":%d,"time":"%s","cloud":"workload","type":"etcd-member","id":"e%d",
                "tags":{"cluster":"c"},"action":"change",
-               "detail":{"voters":"%d","healthyVoters":"%d"}}"""
+               "detail":{"voters":"%d","healthyVoters":"%d"}}\
+              """
                   .formatted(tick, at(second), tick, voters, healthy)));
     }
 
@@ -86,7 +89,8 @@ class FaultCheckerTest {
                "digest":"%4$s","value":{
                  "acts":[{"reason":"BootstrapDataRendered","message":"%5$s"}],
                  "meta":{"kind":"%1$s","namespace":"n","name":"%2$s","uid":"%2$s","cluster":"c",
-                         "resourceVersion":%3$d}}}"""
+                         "resourceVersion":%3$d}}}\
+              """
                   .formatted(kind, name, revision, digest, act)));
     }
 
@@ -275,7 +279,8 @@ class FaultCheckerTest {
             """
             {"topic":"t","key":"n-b/c/AWSCluster/c","source":"s","offset":1,"revision":1,
              "digest":"d","value":{"meta":{"kind":"AWSCluster","namespace":"n-b","name":"c",
-             "uid":"b","cluster":"c","resourceVersion":1}}}"""));
+             "uid":"b","cluster":"c","resourceVersion":1}}}\
+            """));
     run.ledger(8, 21, "vpc", "vpc-2", "c-vpc", "create", "b");
     run.ledger(9, 22, "instance", "i-7", "c-control-plane-x", "create", "b");
     run.ledger(10, 24, "instance", "i-7", "c-control-plane-x", "delete", "b");
@@ -299,7 +304,8 @@ class FaultCheckerTest {
     return json(
         """
         {"tick":9,"time":"%s","cloud":"%s","type":"%s","id":"%s","name":"%s","action":"create",
-         "tags":{"%s":"%s"}}"""
+         "tags":{"%s":"%s"}}\
+        """
             .formatted(at(35), cloud, type, id, name, tag, value));
   }
 

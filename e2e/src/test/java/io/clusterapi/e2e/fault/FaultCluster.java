@@ -130,15 +130,13 @@ public final class FaultCluster {
         "paused Machines",
         () ->
             cluster.machines().stream()
-                .allMatch(
-                    machine ->
-                        machine
-                            .at("/status/conditions")
-                            .valueStream()
-                            .anyMatch(
-                                one ->
-                                    one.path("type").asText().equals("Paused")
-                                        && one.path("status").asText().equals("True"))));
+                .allMatch(machine ->
+                    machine
+                        .at("/status/conditions")
+                        .valueStream()
+                        .anyMatch(one ->
+                            one.path("type").asText().equals("Paused")
+                                && one.path("status").asText().equals("True"))));
   }
 
   private void replicas(String apiVersion, String kind, String name, int replicas)

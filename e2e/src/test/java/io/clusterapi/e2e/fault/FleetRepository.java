@@ -29,13 +29,13 @@ final class FleetRepository {
   final ObjectNode policy =
       ClassCluster.yaml(
           """
-      apiVersion: operations.clusterapi.io/v1alpha1
-      kind: RolloutPolicy
-      metadata:
-        name: fleet
-        annotations: {operations.clusterapi.io/allowed-namespaces: tenant}
-      spec: {progressDeadline: 20m}
-      """);
+          apiVersion: operations.clusterapi.io/v1alpha1
+          kind: RolloutPolicy
+          metadata:
+            name: fleet
+            annotations: {operations.clusterapi.io/allowed-namespaces: tenant}
+          spec: {progressDeadline: 20m}
+          """);
 
   FleetRepository(int size) throws IOException {
     Map<String, String> values =
@@ -122,11 +122,11 @@ final class FleetRepository {
         .add(
             ClassCluster.yaml(
                 """
-        name: command-%d
-        definitions:
-        - selector: {apiVersion: %s.cluster.x-k8s.io/v1beta2, kind: %s, matchResources: {%s}}
-          jsonPatches: [{op: add, path: "/spec/template/spec%s/preKubeadmCommands/-", value: "%s"}]
-        """
+                name: command-%d
+                definitions:
+                - selector: {apiVersion: %s.cluster.x-k8s.io/v1beta2, kind: %s, matchResources: {%s}}
+                  jsonPatches: [{op: add, path: "/spec/template/spec%s/preKubeadmCommands/-", value: "%s"}]
+                """
                     .formatted(patches().size(), group, kind, resources, path, command)));
   }
 

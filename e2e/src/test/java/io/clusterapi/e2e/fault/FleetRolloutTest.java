@@ -170,7 +170,8 @@ class FleetRolloutTest {
     commit(git.clusterClass);
     awaitPolicy("the end of the revert", status -> Progress.of(status).isReady());
     awaitHealthy();
-    assertThat(ledger.check(this::hosts)).containsExactlyElementsOf(git.stages.getFirst().clusters());
+    assertThat(ledger.check(this::hosts))
+        .containsExactlyElementsOf(git.stages.getFirst().clusters());
     assertThat(ledger.isBalanced()).isTrue();
     assertThat(hosts()).isEqualTo(before);
   }
@@ -199,7 +200,8 @@ class FleetRolloutTest {
     report(stop.message());
     assertThat(stop.isStalled()).isTrue();
     assertThat(stop.message()).contains("stage canary", "fleet-000", "did not finish within 15s");
-    assertThat(ledger.check(this::hosts)).containsExactlyElementsOf(git.stages.getFirst().clusters());
+    assertThat(ledger.check(this::hosts))
+        .containsExactlyElementsOf(git.stages.getFirst().clusters());
     return ledger;
   }
 
@@ -317,15 +319,14 @@ class FleetRolloutTest {
                     .plural(),
                 manifest.at("/metadata/name").asText());
     RawApi.Answer answer =
-        call(
-            () -> {
-              RawApi.Answer got =
-                  http.send("PATCH", path, "application/apply-patch+yaml", manifest.toString());
-              if (got.code() >= 500) {
-                throw new IOException(got.text());
-              }
-              return got;
-            });
+        call(() -> {
+          RawApi.Answer got =
+              http.send("PATCH", path, "application/apply-patch+yaml", manifest.toString());
+          if (got.code() >= 500) {
+            throw new IOException(got.text());
+          }
+          return got;
+        });
     assertThat(answer.code()).as(answer.text()).isIn(200, 201);
     return answer.json();
   }

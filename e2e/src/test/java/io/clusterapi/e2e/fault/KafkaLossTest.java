@@ -153,14 +153,12 @@ class KafkaLossTest {
             .filter(record -> record.key().endsWith("/note") && record.value() == null)
             .findFirst()
             .orElseThrow();
-    lose(
-        () -> {
-          log.truncate(new TopicPartition(tombstone.topic(), tombstone.partition()), 2);
-          for (int i = 0; i < 5; i++) {
-            log.append(
-                tombstone.topic(), namespace + "//Secret/other-" + i, null, tombstone.headers());
-          }
-        });
+    lose(() -> {
+      log.truncate(new TopicPartition(tombstone.topic(), tombstone.partition()), 2);
+      for (int i = 0; i < 5; i++) {
+        log.append(tombstone.topic(), namespace + "//Secret/other-" + i, null, tombstone.headers());
+      }
+    });
     local.startService(Component.CLUSTER);
     StoreInvariant.await(stack);
     assertThat(query("select name from %s.view where name = 'note'")).isEmpty();

@@ -97,12 +97,11 @@ public final class Nemesis {
   /** How long each service took to be ready again, in milliseconds, from the fastest on. */
   public String recoveries() {
     StringBuilder text = new StringBuilder();
-    ofEach.forEach(
-        (component, all) ->
-            text.append(
-                "%n  %s %s"
-                    .formatted(
-                        component.id(), all.stream().map(Duration::toMillis).sorted().toList())));
+    ofEach.forEach((component, all) ->
+        text.append(
+            "%n  %s %s"
+                .formatted(
+                    component.id(), all.stream().map(Duration::toMillis).sorted().toList())));
     return text.toString();
   }
 

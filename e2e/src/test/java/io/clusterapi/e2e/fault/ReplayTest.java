@@ -100,16 +100,15 @@ class ReplayTest {
       Recording run, FaultCluster cluster, Map<String, String> before, int entries, String why)
       throws Exception {
     Map<String, String> after = StateHash.of(run.stack(), run.namespace());
-    after.forEach(
-        (object, content) -> {
-          if (!content.equals(before.get(object))) {
-            run.history()
-                .violated(
-                    "I11",
-                    object,
-                    why + ", and it is different: " + difference(before.get(object), content));
-          }
-        });
+    after.forEach((object, content) -> {
+      if (!content.equals(before.get(object))) {
+        run.history()
+            .violated(
+                "I11",
+                object,
+                why + ", and it is different: " + difference(before.get(object), content));
+      }
+    });
     before.keySet().stream()
         .filter(object -> !after.containsKey(object))
         .forEach(object -> run.history().violated("I11", object, why + ", and it is gone"));

@@ -259,11 +259,10 @@ class ReplicasTest {
   private static void superviseUntil(FutureTask<Void> users, Recording run) throws Exception {
     await()
         .forever()
-        .until(
-            () -> {
-              restartEnded(run);
-              return users.isDone();
-            });
+        .until(() -> {
+          restartEnded(run);
+          return users.isDone();
+        });
     users.get();
   }
 

@@ -115,11 +115,10 @@ public final class StoreInvariant {
       long revision = Long.parseLong(cells[2]);
       Optional<Place> desired =
           compacted.keySet().stream()
-              .filter(
-                  place ->
-                      place.key().equals(key)
-                          && place.topic().contains(".desired.")
-                          && !place.topic().equals(Topics.POOLINSTANCES_DESIRED.name()))
+              .filter(place ->
+                  place.key().equals(key)
+                      && place.topic().contains(".desired.")
+                      && !place.topic().equals(Topics.POOLINSTANCES_DESIRED.name()))
               .findFirst();
       if (desired.isEmpty()) {
         require(new Place(Topics.RESOURCE_CHANGED.name(), key), revision, revision);
@@ -175,10 +174,9 @@ public final class StoreInvariant {
     String kind = RecordKey.parse(place.key()).kind();
     if (Simulation.find().isEmpty()) {
       return viewed.stream()
-          .anyMatch(
-              other ->
-                  other.topic().equals(place.topic())
-                      && RecordKey.parse(other.key()).kind().equals(kind));
+          .anyMatch(other ->
+              other.topic().equals(place.topic())
+                  && RecordKey.parse(other.key()).kind().equals(kind));
     }
     ServiceDefinition definition = stack.plane().bean(service, ServiceDefinition.class);
     String infrastructure = compacted.get(place).infrastructure();

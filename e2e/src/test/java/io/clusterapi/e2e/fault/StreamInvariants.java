@@ -169,13 +169,12 @@ final class StreamInvariants {
         }
       }
     }
-    inits.forEach(
-        (cluster, configs) -> {
-          if (configs.size() > 1) {
-            violations.add(
-                new Violation(
-                    "I7", "%d machines of %s initialize it".formatted(configs.size(), cluster)));
-          }
-        });
+    inits.forEach((cluster, configs) -> {
+      if (configs.size() > 1) {
+        violations.add(
+            new Violation(
+                "I7", "%d machines of %s initialize it".formatted(configs.size(), cluster)));
+      }
+    });
   }
 }

@@ -174,12 +174,11 @@ class FenceTest {
       ApiClient workload = planes.workload(plain);
       TestCluster restored = cluster(planes.successor, "plain");
       new RestoreDrill(new SimulatedSite(planes.old, planes.clouds, plain, workload))
-          .loseTheOnlyMachineUnderASuccessor(
-              () -> {
-                clusterctl(planes.old, 0, "backup " + planes.backup());
-                clusterctl(planes.successor, 0, "restore " + planes.backup());
-                return new SimulatedSite(planes.successor, planes.clouds, restored, workload);
-              });
+          .loseTheOnlyMachineUnderASuccessor(() -> {
+            clusterctl(planes.old, 0, "backup " + planes.backup());
+            clusterctl(planes.successor, 0, "restore " + planes.backup());
+            return new SimulatedSite(planes.successor, planes.clouds, restored, workload);
+          });
     }
   }
 

@@ -56,10 +56,9 @@ final class CalendarTarget implements FuzzTarget {
 
   private static void checkDuration(String text) {
     Durations.parse(text)
-        .ifPresent(
-            seconds ->
-                assertThat(Durations.parse(Durations.toText(LongNode.valueOf(seconds)).asText()))
-                    .contains(seconds));
+        .ifPresent(seconds ->
+            assertThat(Durations.parse(Durations.toText(LongNode.valueOf(seconds)).asText()))
+                .contains(seconds));
   }
 
   /**
@@ -82,11 +81,10 @@ final class CalendarTarget implements FuzzTarget {
   public Stream<byte[]> seeds() {
     return ProjectFiles.objects()
         .filter(object -> ProjectFiles.hasKind(object, KIND.kind()))
-        .flatMap(
-            object ->
-                Stream.concat(
-                    Stream.of(object.path("spec").toString()),
-                    object.findValuesAsText("duration").stream()))
+        .flatMap(object ->
+            Stream.concat(
+                Stream.of(object.path("spec").toString()),
+                object.findValuesAsText("duration").stream()))
         .map(text -> text.getBytes(UTF_8));
   }
 }

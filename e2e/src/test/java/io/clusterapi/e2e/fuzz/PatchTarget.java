@@ -30,11 +30,13 @@ final class PatchTarget implements FuzzTarget {
       List.of(
           """
           [{"op":"copy","from":"/metadata","path":"/metadata/a"},\
-          {"op":"move","from":"/metadata/a","path":"/b"},{"op":"test","path":"/c","value":null}]""",
+          {"op":"move","from":"/metadata/a","path":"/b"},{"op":"test","path":"/c","value":null}]\
+          """,
           """
           {"metadata":{"$retainKeys":["name"],"$deleteFromPrimitiveList/finalizers":["a"],\
           "$setElementOrder/finalizers":["b"],"finalizers":["b"],\
-          "ownerReferences":[{"uid":"1","$patch":"delete"}]},"spec":{"$patch":"replace"}}""");
+          "ownerReferences":[{"uid":"1","$patch":"delete"}]},"spec":{"$patch":"replace"}}\
+          """);
 
   private final Map<Kind, TypeShape> shapes = new HashMap<>();
 
@@ -74,9 +76,8 @@ final class PatchTarget implements FuzzTarget {
 
   private TypeShape shapeOf(ObjectNode object) {
     return Kinds.findByApiVersion(object.path("apiVersion").asText(), object.path("kind").asText())
-        .map(
-            kind ->
-                shapes.computeIfAbsent(kind, any -> TypeShape.ofObject(Schemas.of(any).document())))
+        .map(kind ->
+            shapes.computeIfAbsent(kind, any -> TypeShape.ofObject(Schemas.of(any).document())))
         .orElse(TypeShape.UNTYPED);
   }
 
@@ -88,14 +89,13 @@ final class PatchTarget implements FuzzTarget {
   public Stream<byte[]> seeds() {
     Map<String, ObjectNode> lastOfKind = new HashMap<>();
     return ProjectFiles.objects()
-        .flatMap(
-            object -> {
-              ObjectNode last = lastOfKind.put(object.path("kind").asText(), object);
-              Stream<String> patches =
-                  last == null
-                      ? SPECIAL_PATCHES.stream()
-                      : Stream.of(last.toString(), JsonDiff.asJson(object, last).toString());
-              return patches.map(patch -> (object + "\n" + patch).getBytes(UTF_8));
-            });
+        .flatMap(object -> {
+          ObjectNode last = lastOfKind.put(object.path("kind").asText(), object);
+          Stream<String> patches =
+              last == null
+                  ? SPECIAL_PATCHES.stream()
+                  : Stream.of(last.toString(), JsonDiff.asJson(object, last).toString());
+          return patches.map(patch -> (object + "\n" + patch).getBytes(UTF_8));
+        });
   }
 }

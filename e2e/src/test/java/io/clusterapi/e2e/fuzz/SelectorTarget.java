@@ -114,9 +114,8 @@ final class SelectorTarget implements FuzzTarget {
             "metadata.name!=%s,metadata.namespace==%s",
             "{\"matchLabels\":{\"%s\":\"%s\"}}",
             "{\"matchExpressions\":[{\"key\":\"%s\",\"operator\":\"NotIn\",\"values\":[\"%s\"]}]}");
-    return forms.flatMap(
-        form ->
-            LabelSelectors.labelsOf(object).entrySet().stream()
-                .map(label -> form.formatted(label.getKey(), label.getValue())));
+    return forms.flatMap(form ->
+        LabelSelectors.labelsOf(object).entrySet().stream()
+            .map(label -> form.formatted(label.getKey(), label.getValue())));
   }
 }

@@ -222,11 +222,10 @@ class GitOpsHealthTest {
     List<Revision> all = revisions.of(kind);
     return all.stream()
         .skip(mark)
-        .dropWhile(
-            one ->
-                mark > 0
-                    && one.generation() == all.get(mark - 1).generation()
-                    && one.health() == all.get(mark - 1).health())
+        .dropWhile(one ->
+            mark > 0
+                && one.generation() == all.get(mark - 1).generation()
+                && one.health() == all.get(mark - 1).health())
         .toList();
   }
 
@@ -234,22 +233,20 @@ class GitOpsHealthTest {
     for (String kind : judged) {
       Awaitility.await()
           .atMost(Settings.patience())
-          .untilAsserted(
-              () ->
-                  assertThat(revisions.last(kind))
-                      .get()
-                      .matches(one -> one.health() == health, health.name()));
+          .untilAsserted(() ->
+              assertThat(revisions.last(kind))
+                  .get()
+                  .matches(one -> one.health() == health, health.name()));
     }
   }
 
   private void awaitHeldPolicy(String condition) {
     Awaitility.await()
         .atMost(Settings.patience())
-        .untilAsserted(
-            () ->
-                assertThat(revisions.last("RolloutPolicy"))
-                    .get()
-                    .matches(one -> one.health() == HELD && one.message().startsWith(condition)));
+        .untilAsserted(() ->
+            assertThat(revisions.last("RolloutPolicy"))
+                .get()
+                .matches(one -> one.health() == HELD && one.message().startsWith(condition)));
   }
 
   private void watch(String name, String... judged) throws IOException, InterruptedException {

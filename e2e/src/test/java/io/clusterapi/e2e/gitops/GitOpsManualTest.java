@@ -72,11 +72,11 @@ class GitOpsManualTest {
     ApiClient argo =
         connect(
             """
-        current-context: a
-        contexts: [{name: a, context: {cluster: a, user: a}}]
-        clusters: [{name: a, cluster: {server: %s, certificate-authority-data: %s}}]
-        users: [{name: a, user: {token: %s}}]
-        """
+            current-context: a
+            contexts: [{name: a, context: {cluster: a, user: a}}]
+            clusters: [{name: a, cluster: {server: %s, certificate-authority-data: %s}}]
+            users: [{name: a, user: {token: %s}}]
+            """
                 .formatted(
                     data.path("server"),
                     config.at("/tlsClientConfig/caData"),
@@ -87,13 +87,10 @@ class GitOpsManualTest {
     assertThat(Kinds.all())
         .filteredOn(
             kind -> kind.namespaced() && argo.type(kind.apiVersion(), kind.kind()).isPresent())
-        .filteredOn(
-            kind ->
-                catchThrowable(
-                        () ->
-                            argo.list(
-                                kind.apiVersion(), kind.kind(), data.path("namespaces").asText()))
-                    != null)
+        .filteredOn(kind ->
+            catchThrowable(() ->
+                argo.list(kind.apiVersion(), kind.kind(), data.path("namespaces").asText()))
+                != null)
         .map(Kind::kind)
         .containsExactly("Secret");
     assertThat(manual).contains("resource.respectRBAC", "ServerSideDiff=true");

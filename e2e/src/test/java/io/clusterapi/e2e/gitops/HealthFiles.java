@@ -14,18 +14,18 @@ final class HealthFiles {
 
   private static final String LUA_START =
       """
-    local status = obj.status or {}
-    local function get(name)
-      for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
-        if c.type == name then return c end
+      local status = obj.status or {}
+      local function get(name)
+        for _, c in ipairs((status.v1beta2 or status).conditions or {}) do
+          if c.type == name then return c end
+        end
+        return {}
       end
-      return {}
-    end
-    local function explain(name)
-      local c = get(name)
-      return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
-    end
-    """;
+      local function explain(name)
+        local c = get(name)
+        return name .. ': ' .. (c.message ~= '' and c.message or c.reason or 'not reported yet')
+      end
+      """;
 
   private HealthFiles() {}
 
@@ -33,13 +33,13 @@ final class HealthFiles {
     StringBuilder text =
         new StringBuilder(
             """
-    # A patch for Argo CD's ConfigMap; see docs/guide/gitops.md. Generated from HealthTable.
-    apiVersion: v1
-    kind: ConfigMap
-    metadata:
-      name: argocd-cm
-    data:
-    """);
+            # A patch for Argo CD's ConfigMap; see docs/guide/gitops.md. Generated from HealthTable.
+            apiVersion: v1
+            kind: ConfigMap
+            metadata:
+              name: argocd-cm
+            data:
+            """);
     for (Kind kind : HealthTable.kinds()) {
       text.append("  resource.customizations.health." + kind.group() + "_" + kind.kind() + ": |\n");
       text.append(LUA_START.indent(4));
@@ -59,14 +59,14 @@ final class HealthFiles {
     StringBuilder text =
         new StringBuilder(
             """
-    # A patch for Flux's Kustomizations; see docs/guide/gitops.md. Generated from HealthTable.
-    apiVersion: kustomize.toolkit.fluxcd.io/v1
-    kind: Kustomization
-    metadata:
-      name: clusters
-    spec:
-      healthCheckExprs:
-    """);
+            # A patch for Flux's Kustomizations; see docs/guide/gitops.md. Generated from HealthTable.
+            apiVersion: kustomize.toolkit.fluxcd.io/v1
+            kind: Kustomization
+            metadata:
+              name: clusters
+            spec:
+              healthCheckExprs:
+            """);
     for (Kind kind : HealthTable.kinds()) {
       text.append("  - apiVersion: " + kind.apiVersion() + "\n    kind: " + kind.kind() + "\n");
       text.append("    failed: |\n").append(expression(kind, Health.FAILED.flux).indent(6));

@@ -43,30 +43,30 @@ class HealthRulesTest {
   @CsvSource(
       textBlock =
           """
-    Cluster, TopologyReconciled=False/ReconcileFailed Available=False, FAILED
-    Cluster, TopologyReconciled=False/ClusterUpgrading, IN_PROGRESS
-    Cluster, TopologyReconciled=False/MachineDeploymentsUpgradeDeferred, HELD
-    Cluster, FaultFree=False/KindNotServed Available=False, IN_PROGRESS
-    Cluster, RollingOut=Unknown, IN_PROGRESS
-    Cluster, RollingOut=False/RolloutHeld Available=False, IN_PROGRESS
-    Cluster, RollingOut=False/RolloutHeld FaultFree=False/MachineHasFault, FAILED
-    Cluster, Paused=True Available=False, IN_PROGRESS
-    MachineDeployment, RollingOut=False/RolloutHeld ScalingUp=True, IN_PROGRESS
-    KubeadmControlPlane, RollingOut=True Stalled=True/DowngradeHeld, FAILED
-    KubeadmControlPlane, Remediating=True, IN_PROGRESS
-    MachinePool, FaultFree=False/KindNotServed, FAILED
-    Cluster, Reconciling=True, IN_PROGRESS
-    MachineHealthCheck, RemediationAllowed=False/TooManyUnhealthy, IN_PROGRESS
-    HelmChartProxy, Ready=False/ChartUnavailable, FAILED
-    HelmChartProxy, Ready=False/HelmReleasePending, IN_PROGRESS
-    HelmChartProxy, Ready=False/UninstallHeld, HELD
-    ClusterClass, VariablesReady=False, FAILED
-    ClusterResourceSet, ResourcesApplied=False, HELD
-    VSphereCluster, Ready=False, IN_PROGRESS
-    EtcdRestore, Ready=False Reconciling=True, IN_PROGRESS
-    UpgradeCheck, Ready=False Stalled=True, FAILED
-    DeletionRequest, Ready=False/GracePeriod, HELD
-    """)
+          Cluster, TopologyReconciled=False/ReconcileFailed Available=False, FAILED
+          Cluster, TopologyReconciled=False/ClusterUpgrading, IN_PROGRESS
+          Cluster, TopologyReconciled=False/MachineDeploymentsUpgradeDeferred, HELD
+          Cluster, FaultFree=False/KindNotServed Available=False, IN_PROGRESS
+          Cluster, RollingOut=Unknown, IN_PROGRESS
+          Cluster, RollingOut=False/RolloutHeld Available=False, IN_PROGRESS
+          Cluster, RollingOut=False/RolloutHeld FaultFree=False/MachineHasFault, FAILED
+          Cluster, Paused=True Available=False, IN_PROGRESS
+          MachineDeployment, RollingOut=False/RolloutHeld ScalingUp=True, IN_PROGRESS
+          KubeadmControlPlane, RollingOut=True Stalled=True/DowngradeHeld, FAILED
+          KubeadmControlPlane, Remediating=True, IN_PROGRESS
+          MachinePool, FaultFree=False/KindNotServed, FAILED
+          Cluster, Reconciling=True, IN_PROGRESS
+          MachineHealthCheck, RemediationAllowed=False/TooManyUnhealthy, IN_PROGRESS
+          HelmChartProxy, Ready=False/ChartUnavailable, FAILED
+          HelmChartProxy, Ready=False/HelmReleasePending, IN_PROGRESS
+          HelmChartProxy, Ready=False/UninstallHeld, HELD
+          ClusterClass, VariablesReady=False, FAILED
+          ClusterResourceSet, ResourcesApplied=False, HELD
+          VSphereCluster, Ready=False, IN_PROGRESS
+          EtcdRestore, Ready=False Reconciling=True, IN_PROGRESS
+          UpgradeCheck, Ready=False Stalled=True, FAILED
+          DeletionRequest, Ready=False/GracePeriod, HELD
+          """)
   void theConditionsDecide(String kind, String conditions, Health health) {
     assertThat(judge.judge(object(CurrentTopology.kind(kind), conditions)).health())
         .isEqualTo(health);
@@ -77,14 +77,14 @@ class HealthRulesTest {
   @CsvSource(
       textBlock =
           """
-    RolloutPolicy, Ready=False/Halted Stalled=True, Stalled
-    RolloutPolicy, Ready=False/AwaitingApproval, AwaitingApproval
-    RolloutPolicy, Ready=False/Rolling Reconciling=True, Rolling
-    Cluster, RollingOut=False/RolloutHeld ControlPlaneMachinesUpToDate=False, RolloutHeld
-    Cluster, Paused=True, Paused
-    KubeadmControlPlane, RollingOut=False/RolloutHeld MachinesUpToDate=False, RolloutHeld
-    DeletionRequest, Ready=False/GracePeriod, GracePeriod
-    """)
+          RolloutPolicy, Ready=False/Halted Stalled=True, Stalled
+          RolloutPolicy, Ready=False/AwaitingApproval, AwaitingApproval
+          RolloutPolicy, Ready=False/Rolling Reconciling=True, Rolling
+          Cluster, RollingOut=False/RolloutHeld ControlPlaneMachinesUpToDate=False, RolloutHeld
+          Cluster, Paused=True, Paused
+          KubeadmControlPlane, RollingOut=False/RolloutHeld MachinesUpToDate=False, RolloutHeld
+          DeletionRequest, Ready=False/GracePeriod, GracePeriod
+          """)
   void aWaitDoesNotBlockTheCommitThatEndsIt(String kind, String conditions, String words) {
     Judge.Verdict verdict = judge.judge(object(CurrentTopology.kind(kind), conditions));
 

@@ -60,10 +60,9 @@ final class Judge implements AutoCloseable {
       boolean explained = !answer.path("message").asText().isEmpty();
       return Stream.of(Health.values())
           .filter(health -> health != Health.READY || !explained)
-          .filter(
-              health ->
-                  health.argo.equals(answer.path("argo").asText())
-                      && health.flux.equals(answer.path("flux").asText()))
+          .filter(health ->
+              health.argo.equals(answer.path("argo").asText())
+                  && health.flux.equals(answer.path("flux").asText()))
           .map(health -> new Verdict(health, answer.path("message").asText()))
           .findFirst()
           .orElseThrow(() -> new AssertionError("the tools differ: " + line + " for " + object));

@@ -71,11 +71,8 @@ record Mistake(String description, List<ObjectNode> commit) {
         pick(
             random,
             file.stream()
-                .filter(
-                    one ->
-                        one.path("kind")
-                            .asText()
-                            .matches(".*(Template|ChartProxy|ManagedMachinePool)"))
+                .filter(one ->
+                    one.path("kind").asText().matches(".*(Template|ChartProxy|ManagedMachinePool)"))
                 .toList());
     String description = describe(object) + " is renamed with its references";
     FlavorFiles.renameWithReferences(file, object, "-" + TYPO);

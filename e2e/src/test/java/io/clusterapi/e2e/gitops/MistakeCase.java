@@ -67,11 +67,8 @@ record MistakeCase(
   private boolean namesAnotherPool() {
     return mistake.commit().stream()
         .filter(object -> object.path("kind").asText().equals("MachinePool"))
-        .anyMatch(
-            pool ->
-                pool.at("/spec/template/spec/infrastructureRef/name")
-                    .asText()
-                    .endsWith(Mistake.TYPO));
+        .anyMatch(pool ->
+            pool.at("/spec/template/spec/infrastructureRef/name").asText().endsWith(Mistake.TYPO));
   }
 
   /**

@@ -146,19 +146,17 @@ final class MistakeRun {
         .forEach(message -> System.out.println("  rejected: " + message));
     if (plan.repair()) {
       cluster.workerMachines().stream()
-          .filter(
-              machine ->
-                  machine.at("/metadata/ownerReferences/0/kind").asText().equals("MachineSet"))
+          .filter(machine ->
+              machine.at("/metadata/ownerReferences/0/kind").asText().equals("MachineSet"))
           .limit(1)
-          .forEach(
-              worker ->
-                  stack
-                      .api()
-                      .delete(
-                          TestCluster.CORE,
-                          "Machine",
-                          files.name(),
-                          worker.at("/metadata/name").asText()));
+          .forEach(worker ->
+              stack
+                  .api()
+                  .delete(
+                      TestCluster.CORE,
+                      "Machine",
+                      files.name(),
+                      worker.at("/metadata/name").asText()));
     }
     Thread.sleep(plan.lasts().toMillis());
   }
@@ -297,10 +295,9 @@ final class MistakeRun {
     return Stream.concat(expected.keySet().stream(), found.keySet().stream())
         .distinct()
         .filter(key -> !Objects.equals(expected.get(key), found.get(key)))
-        .map(
-            key ->
-                "%s: %d instead of %d"
-                    .formatted(key, found.getOrDefault(key, 0L), expected.getOrDefault(key, 0L)))
+        .map(key ->
+            "%s: %d instead of %d"
+                .formatted(key, found.getOrDefault(key, 0L), expected.getOrDefault(key, 0L)))
         .toList();
   }
 
@@ -339,10 +336,9 @@ final class MistakeRun {
   private boolean isServed(Kind kind) {
     return ProviderCatalog.names().stream()
         .filter(other -> !other.equals(files.provider()))
-        .noneMatch(
-            other ->
-                ProviderCatalog.named(other).orElseThrow().kinds().stream()
-                    .anyMatch(own -> own.kind().equals(kind.kind())));
+        .noneMatch(other ->
+            ProviderCatalog.named(other).orElseThrow().kinds().stream()
+                .anyMatch(own -> own.kind().equals(kind.kind())));
   }
 
   /** The user's data and the add-ons' workloads, with their UIDs. */
@@ -351,13 +347,12 @@ final class MistakeRun {
       return Stream.<HasMetadata>concat(
               Stream.ofNullable(inside.configMaps().inNamespace("default").withName("data").get()),
               inside.apps().daemonSets().inAnyNamespace().list().getItems().stream())
-          .map(
-              object ->
-                  String.join(
-                      " ",
-                      object.getKind(),
-                      object.getMetadata().getName(),
-                      object.getMetadata().getUid()))
+          .map(object ->
+              String.join(
+                  " ",
+                  object.getKind(),
+                  object.getMetadata().getName(),
+                  object.getMetadata().getUid()))
           .sorted()
           .toList();
     }

@@ -78,11 +78,10 @@ class MistakesTest {
         long start = System.nanoTime();
         Duration cpu = cpuTime();
         MistakeRun run = new MistakeRun(stack, judge, current);
-        simulation.inside(
-            () -> {
-              run.play(references);
-              return null;
-            });
+        simulation.inside(() -> {
+          run.play(references);
+          return null;
+        });
         System.out.printf(
             "PASSED in %.1f s, with %d ms of CPU: %s%n",
             secondsSince(start), cpuTime().minus(cpu).toMillis(), current);

@@ -132,18 +132,13 @@ final class Revisions implements AutoCloseable {
   Set<Host> readHosts(String kind) {
     String owner = kind.equals("MachineDeployment") ? "MachineSet" : kind;
     return cluster.machines().stream()
-        .filter(
-            machine ->
-                kind.equals("Cluster")
-                    || machine
-                        .at("/metadata/ownerReferences")
-                        .findValuesAsText("kind")
-                        .contains(owner))
-        .map(
-            machine ->
-                new Host(
-                    machine.at("/spec/providerID").asText(),
-                    machine.at("/status/nodeInfo/kubeletVersion").asText()))
+        .filter(machine ->
+            kind.equals("Cluster")
+                || machine.at("/metadata/ownerReferences").findValuesAsText("kind").contains(owner))
+        .map(machine ->
+            new Host(
+                machine.at("/spec/providerID").asText(),
+                machine.at("/status/nodeInfo/kubeletVersion").asText()))
         .collect(Collectors.toSet());
   }
 

@@ -78,8 +78,7 @@ class InlineBuiltInClassesTest {
     ProviderCatalog.ofKind(first.objects().getFirst().path("kind").asText())
         .orElseThrow()
         .policy()
-        .ifPresent(
-            policy ->
-                assertThat(policy.featuresOf(inline)).containsAll(policy.featuresOf(referring)));
+        .ifPresent(policy ->
+            assertThat(policy.featuresOf(inline)).containsAll(policy.featuresOf(referring)));
   }
 }

@@ -72,9 +72,8 @@ class InlineClassTest {
     ObjectNode clusterClass = InlineClass.find(InlineClass.of(manifest(false)), "ClusterClass");
     clusterClass.withObject("/spec/controlPlane/healthCheck").set("checks", yaml(checks));
     ObjectNode cluster =
-        shop.edited(
-            topology ->
-                ClassCluster.workers(topology).set("healthCheck", yaml("checks: " + checks)));
+        shop.edited(topology ->
+            ClassCluster.workers(topology).set("healthCheck", yaml("checks: " + checks)));
     ObjectNode check =
         yaml(
             """
@@ -117,18 +116,17 @@ class InlineClassTest {
       client
           .nodes()
           .withName(node)
-          .editStatus(
-              stored ->
-                  new NodeBuilder(stored)
-                      .editStatus()
-                      .addNewCondition()
-                      .withType("KernelDeadlock")
-                      .withStatus("True")
-                      .withReason(reason)
-                      .withLastTransitionTime(now.toString())
-                      .endCondition()
-                      .endStatus()
-                      .build());
+          .editStatus(stored ->
+              new NodeBuilder(stored)
+                  .editStatus()
+                  .addNewCondition()
+                  .withType("KernelDeadlock")
+                  .withStatus("True")
+                  .withReason(reason)
+                  .withLastTransitionTime(now.toString())
+                  .endCondition()
+                  .endStatus()
+                  .build());
     }
     return now;
   }
@@ -215,8 +213,7 @@ class InlineClassTest {
       moved.awaitSettled(1, 2);
       assertThat(moved.machineNames()).containsAll(machines);
 
-      new Bundle(InlineClass.of(manifest(true)))
-          .delete(target.api(), Settings.patience(), _ -> {});
+      new Bundle(InlineClass.of(manifest(true))).delete(target.api(), Settings.patience(), _ -> {});
       moved.awaitNothingLeft();
       new ClassCluster(target, new TestCluster(target, NAMESPACE, "canary")).awaitNothingLeft();
       assertThat(target.api().names(TestCluster.CORE, "ClusterClass", NAMESPACE)).isEmpty();
@@ -259,16 +256,15 @@ class InlineClassTest {
   private static List<ObjectNode> listClassTemplates(Stack plane) throws IOException {
     return manifest(false).stream()
         .filter(object -> object.path("kind").asText().endsWith("Template"))
-        .filter(
-            template ->
-                plane
-                    .api()
-                    .get(
-                        template.path("apiVersion").asText(),
-                        template.path("kind").asText(),
-                        NAMESPACE,
-                        name(template))
-                    .isPresent())
+        .filter(template ->
+            plane
+                .api()
+                .get(
+                    template.path("apiVersion").asText(),
+                    template.path("kind").asText(),
+                    NAMESPACE,
+                    name(template))
+                .isPresent())
         .toList();
   }
 

@@ -245,10 +245,9 @@ final class BusyInstallation implements AutoCloseable {
         && cluster
             .at("/status/conditions")
             .valueStream()
-            .anyMatch(
-                condition ->
-                    condition.path("type").asText().equals("Available")
-                        && condition.path("status").asText().equals("True"));
+            .anyMatch(condition ->
+                condition.path("type").asText().equals("Available")
+                    && condition.path("status").asText().equals("True"));
   }
 
   private void awaitAnswer(String path, Predicate<JsonNode> fact) {

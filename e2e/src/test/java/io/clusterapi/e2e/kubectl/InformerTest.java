@@ -79,11 +79,10 @@ class InformerTest {
       }
       await()
           .atMost(Settings.patience())
-          .untilAsserted(
-              () ->
-                  assertThat(seen.values)
-                      .hasSize(OBJECTS)
-                      .allSatisfy((_, values) -> assertThat(values).isEqualTo(all)));
+          .untilAsserted(() ->
+              assertThat(seen.values)
+                  .hasSize(OBJECTS)
+                  .allSatisfy((_, values) -> assertThat(values).isEqualTo(all)));
       assertThat(informer.getStore().list())
           .hasSize(OBJECTS)
           .allSatisfy(
@@ -157,8 +156,8 @@ class InformerTest {
 
   private static String manifest(int object, int value) {
     return """
-        {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s","namespace":"%s"},"data":{"n":"%d"}}
-        """
+    {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s","namespace":"%s"},"data":{"n":"%d"}}
+    """
         .formatted(name(object), NAMESPACE, value);
   }
 }

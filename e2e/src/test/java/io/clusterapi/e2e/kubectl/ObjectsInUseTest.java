@@ -135,7 +135,8 @@ class ObjectsInUseTest {
     String worker = markWorker(stack);
     assertStay(machines);
     assertThat(
-            Conditions.message(Conditions.read(cluster.workerMachines().getFirst()), "OwnerRemediated"))
+            Conditions.message(
+                Conditions.read(cluster.workerMachines().getFirst()), "OwnerRemediated"))
         .contains(TEMPLATE + " forced-md-0");
     sync();
     awaitReplacement(worker);
@@ -389,10 +390,9 @@ class ObjectsInUseTest {
         "a replacement of " + worker,
         () ->
             cluster.workerMachines().stream()
-                .anyMatch(
-                    next ->
-                        !name(next).equals(worker)
-                            && next.at("/status/phase").asText().equals("Running")));
+                .anyMatch(next ->
+                    !name(next).equals(worker)
+                        && next.at("/status/phase").asText().equals("Running")));
   }
 
   private void assertStay(List<String> machines) {
@@ -407,15 +407,14 @@ class ObjectsInUseTest {
     return Stream.of(TEMPLATE, "KubeadmConfigTemplate")
         .map(Kinds::findByArgument)
         .flatMap(Optional::stream)
-        .map(
-            kind ->
-                plane
-                    .api()
-                    .list(
-                        kind.apiVersion(),
-                        kind.kind(),
-                        cluster.namespace(),
-                        "operations.clusterapi.io/retained"))
+        .map(kind ->
+            plane
+                .api()
+                .list(
+                    kind.apiVersion(),
+                    kind.kind(),
+                    cluster.namespace(),
+                    "operations.clusterapi.io/retained"))
         .flatMap(list -> list.items().stream())
         .toList();
   }

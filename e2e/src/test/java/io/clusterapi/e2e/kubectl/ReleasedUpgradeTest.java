@@ -159,10 +159,9 @@ class ReleasedUpgradeTest {
     await()
         .pollInterval(Duration.ofSeconds(1))
         .atMost(OverlayTest.patience())
-        .untilAsserted(
-            () ->
-                assertThat(kubectl.run("logs", SYSTEM, select(service), "--tail=-1").output())
-                    .contains(text));
+        .untilAsserted(() ->
+            assertThat(kubectl.run("logs", SYSTEM, select(service), "--tail=-1").output())
+                .contains(text));
   }
 
   private void awaitNoPod(String labels) {

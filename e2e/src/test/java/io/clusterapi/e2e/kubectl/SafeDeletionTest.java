@@ -32,16 +32,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SafeDeletionTest {
   private static final String AWS_IDENTITY =
       """
-  apiVersion: v1
-  kind: Secret
-  metadata: {name: NAME, namespace: capa-system}
-  stringData: {AccessKeyID: simulated, SecretAccessKey: simulated}
-  ---
-  apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
-  kind: AWSClusterStaticIdentity
-  metadata: {name: NAME}
-  spec: {secretRef: NAME, allowedNamespaces: {}}
-  """;
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: NAME, namespace: capa-system}
+      stringData: {AccessKeyID: simulated, SecretAccessKey: simulated}
+      ---
+      apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+      kind: AWSClusterStaticIdentity
+      metadata: {name: NAME}
+      spec: {secretRef: NAME, allowedNamespaces: {}}
+      """;
 
   private final Stack stack;
   private Kubectl kubectl;
@@ -191,10 +191,9 @@ class SafeDeletionTest {
 
   private static List<String> listMachines(TestCluster cluster) {
     return cluster.machines().stream()
-        .map(
-            machine ->
-                machine.at("/metadata/name").asText()
-                    + machine.at("/metadata/deletionTimestamp").asText())
+        .map(machine ->
+            machine.at("/metadata/name").asText()
+                + machine.at("/metadata/deletionTimestamp").asText())
         .toList();
   }
 

@@ -37,21 +37,18 @@ class CompleteFlavorTest {
         .noneMatch(object -> object.toString().contains("simulated-password"));
     assertThat(findCharts(objects))
         .hasSize(charts)
-        .allSatisfy(
-            chart -> {
-              assertThat(CompleteFlavor.listRepositories())
-                  .contains(chart.path("repoURL").asText());
-              assertThat(
-                      Charts.find(
-                          "/charts/%s-%s.tgz"
-                              .formatted(
-                                  chart.path("chartName").asText(),
-                                  chart.path("version").asText())))
-                  .isPresent();
-              assertThat(render(chart, objects, Recipe.KUBERNETES).toString())
-                  .startsWith("{")
-                  .doesNotContain("no value");
-            });
+        .allSatisfy(chart -> {
+          assertThat(CompleteFlavor.listRepositories()).contains(chart.path("repoURL").asText());
+          assertThat(
+                  Charts.find(
+                      "/charts/%s-%s.tgz"
+                          .formatted(
+                              chart.path("chartName").asText(), chart.path("version").asText())))
+              .isPresent();
+          assertThat(render(chart, objects, Recipe.KUBERNETES).toString())
+              .startsWith("{")
+              .doesNotContain("no value");
+        });
   }
 
   @ParameterizedTest

@@ -167,11 +167,9 @@ class FirstClusterTest {
       await()
           .atMost(Settings.patience())
           .pollInterval(Duration.ofSeconds(1))
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          inside.apps().daemonSets().inNamespace("kube-system").list().toString())
-                      .contains("cloud-controller-manager:" + tag));
+          .untilAsserted(() ->
+              assertThat(inside.apps().daemonSets().inNamespace("kube-system").list().toString())
+                  .contains("cloud-controller-manager:" + tag));
     }
   }
 
@@ -205,11 +203,10 @@ class FirstClusterTest {
     await()
         .atMost(Duration.ofMinutes(5))
         .pollInterval(Duration.ofSeconds(5))
-        .untilAsserted(
-            () ->
-                assertThat(
-                        Commands.clusterctlAnyCode(stack.local().kubeconfig(), line)
-                            .replaceAll("\\s+", " "))
-                    .contains(words));
+        .untilAsserted(() ->
+            assertThat(
+                    Commands.clusterctlAnyCode(stack.local().kubeconfig(), line)
+                        .replaceAll("\\s+", " "))
+                .contains(words));
   }
 }

@@ -77,7 +77,8 @@ class ProceduresTest {
     String mistake = reader.type("clusterctl snapshot restore demo --yes --again");
     assertThat(readData(demo)).doesNotContain("newer");
     String last =
-        names(listSnapshots().stream().filter(OperationObjects::isTakenByRestore).toList()).getFirst();
+        names(listSnapshots().stream().filter(OperationObjects::isTakenByRestore).toList())
+            .getFirst();
     assertThat(mistake).containsPattern("Restored: .*" + last);
 
     reader.with("LAST_SNAPSHOT", last + " --yes").follow("restore.md", "Roll back a restore");
@@ -179,9 +180,8 @@ class ProceduresTest {
     await()
         .atMost(Duration.ofMinutes(5))
         .during(Duration.ofSeconds(5))
-        .until(
-            () ->
-                listSnapshots().stream().allMatch(one -> OperationObjects.progress(one).isReady()));
+        .until(() ->
+            listSnapshots().stream().allMatch(one -> OperationObjects.progress(one).isReady()));
   }
 
   private void store(String name) throws Exception {

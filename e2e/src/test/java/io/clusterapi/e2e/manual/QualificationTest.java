@@ -65,21 +65,16 @@ class QualificationTest {
   void nothingRemains() {
     assertThat(stack.ledger().live()).isEmpty();
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        Kinds.all().stream()
-                            .filter(
-                                kind ->
-                                    kind.kind()
-                                        .matches(
-                                            "Cluster|Secret|.*(Template|Proxy|Check|Identity)"))
-                            .flatMap(
-                                kind -> stack.api().typeInGroup(kind.group(), kind.kind()).stream())
-                            .flatMap(
-                                type ->
-                                    stack.api().names(type.apiVersion(), type.kind(), "").stream()))
-                    .noneMatch(name -> name.contains("qualify-")));
+        .untilAsserted(() ->
+            assertThat(
+                    Kinds.all().stream()
+                        .filter(kind ->
+                            kind.kind().matches("Cluster|Secret|.*(Template|Proxy|Check|Identity)"))
+                        .flatMap(
+                            kind -> stack.api().typeInGroup(kind.group(), kind.kind()).stream())
+                        .flatMap(
+                            type -> stack.api().names(type.apiVersion(), type.kind(), "").stream()))
+                .noneMatch(name -> name.contains("qualify-")));
   }
 
   @ParameterizedTest
@@ -235,14 +230,13 @@ class QualificationTest {
         Manifests.value(
             "{search: true, objects: [{kind: Cluster, metadata: {name: production}}]}",
             Limits.DEFAULT);
-    assertThatThrownBy(
-            () ->
-                stack
-                    .api()
-                    .post(
-                        "/apis/" + CheckRequest.API_VERSION + "/namespaces/default/checks",
-                        request,
-                        "search"))
+    assertThatThrownBy(() ->
+            stack
+                .api()
+                .post(
+                    "/apis/" + CheckRequest.API_VERSION + "/namespaces/default/checks",
+                    request,
+                    "search"))
         .hasMessageContaining("only for a Cluster that clusterctl qualify creates");
   }
 

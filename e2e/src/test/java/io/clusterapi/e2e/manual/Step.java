@@ -61,9 +61,8 @@ public record Step(
   private static Pattern pattern(String line) {
     String text =
         Arrays.stream(line.strip().split(" *\\.\\.\\. *", -1))
-            .map(
-                part ->
-                    Arrays.stream(part.split(" +")).map(Pattern::quote).collect(joining("\\s+")))
+            .map(part ->
+                Arrays.stream(part.split(" +")).map(Pattern::quote).collect(joining("\\s+")))
             .collect(joining(".*"));
     return Pattern.compile("(?m)^ *" + text + " *$");
   }

@@ -55,12 +55,11 @@ public final class Browser implements AutoCloseable {
   /** Clicks the last button or link with this text, which is the dialog's if one is open. */
   public void click(String text) {
     String path = "(//*[self::button or self::a][normalize-space()='%s'])[last()]".formatted(text);
-    await(
-        () -> {
-          WebElement element = driver.findElement(By.xpath(path));
-          assertThat(element.isEnabled()).as("%s is enabled", text).isTrue();
-          element.click();
-        });
+    await(() -> {
+      WebElement element = driver.findElement(By.xpath(path));
+      assertThat(element.isEnabled()).as("%s is enabled", text).isTrue();
+      element.click();
+    });
   }
 
   void clickOn(String selector) {
@@ -98,11 +97,10 @@ public final class Browser implements AutoCloseable {
 
   /** Waits until one element that fits has all these texts. */
   public void sees(String selector, String... texts) {
-    await(
-        () ->
-            assertThat(texts(selector))
-                .as(selector)
-                .anySatisfy(text -> assertThat(text).contains(texts)));
+    await(() ->
+        assertThat(texts(selector))
+            .as(selector)
+            .anySatisfy(text -> assertThat(text).contains(texts)));
   }
 
   void seesCount(String selector, int count) {

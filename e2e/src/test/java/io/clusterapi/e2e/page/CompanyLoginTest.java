@@ -154,11 +154,10 @@ class CompanyLoginTest {
   private void signInToTheWebUi(Browser browser, String user) {
     browser.open(CLUSTER_PAGE);
     browser.click("Sign in with OpenID Connect");
-    browser.await(
-        () ->
-            assertThat(browser.texts(".user, #username"))
-                .as(() -> browser.texts("body").toString())
-                .isNotEmpty());
+    browser.await(() ->
+        assertThat(browser.texts(".user, #username"))
+            .as(() -> browser.texts("body").toString())
+            .isNotEmpty());
     if (browser.texts(".user").isEmpty()) {
       keycloak.signIn(browser, user);
     }

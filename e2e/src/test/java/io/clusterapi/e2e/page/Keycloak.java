@@ -43,8 +43,7 @@ final class Keycloak implements AutoCloseable {
             .lines()
             .toList();
     // The server writes into its own directory.
-    Commands.run(
-        new ProcessBuilder("cp", "-R", installed.getLast(), folder.toString()));
+    Commands.run(new ProcessBuilder("cp", "-R", installed.getLast(), folder.toString()));
     CertificateAuthority ca = CertificateAuthority.create("company CA", Instant.now());
     CertificateAuthority.Issued issued =
         ca.issue(

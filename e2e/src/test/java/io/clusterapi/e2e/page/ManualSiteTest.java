@@ -147,9 +147,8 @@ class ManualSiteTest {
               reference
                   .matcher(Files.readString(page))
                   .results()
-                  .filter(
-                      found ->
-                          !(found.group(1).equals("a") && found.group(2).matches("https?://.*")))
+                  .filter(found ->
+                      !(found.group(1).equals("a") && found.group(2).matches("https?://.*")))
                   .map(found -> found.group(2))
                   .filter(target -> !Files.exists(page.resolveSibling(target))))
           .as("missing targets of %s", site.relativize(page))

@@ -139,11 +139,10 @@ class PageTest {
     assertThat(results).isNotEmpty();
     return results.stream()
         .map(result -> (Map<?, ?>) result)
-        .map(
-            result ->
-                dynamicTest(
-                    (String) result.get("name"),
-                    () -> assertThat((String) result.get("failure")).isEmpty()));
+        .map(result ->
+            dynamicTest(
+                (String) result.get("name"),
+                () -> assertThat((String) result.get("failure")).isEmpty()));
   }
 
   @Test
@@ -227,17 +226,16 @@ class PageTest {
     captureForTheManual("cluster");
 
     new ClassCluster(stack, cluster)
-        .edit(
-            topology ->
-                ClassCluster.workers(topology)
-                    .set(
-                        "healthCheck",
-                        yaml(
-                            """
-                            checks:
-                              unhealthyNodeConditions:
-                              - {type: Ready, status: Unknown, timeoutSeconds: 1}
-                            """)));
+        .edit(topology ->
+            ClassCluster.workers(topology)
+                .set(
+                    "healthCheck",
+                    yaml(
+                        """
+                        checks:
+                          unhealthyNodeConditions:
+                          - {type: Ready, status: Unknown, timeoutSeconds: 1}
+                        """)));
     user.seesCount(".tree [data-object='Machine/%s']".formatted(brokenMachine), 0);
     awaitSettled(3);
     user.sees(".entry", brokenMachine, "unhealthy", "machine-svc");

@@ -95,17 +95,16 @@ class RolloutsPageTest {
     List<ObjectNode> example = read("examples/aws-topology.yaml");
     example.stream().skip(1).forEach(stack.api()::apply);
     workerTemplate = example.getLast();
-    RINGS.forEach(
-        (name, ring) -> {
-          ObjectNode cluster = example.getFirst().deepCopy();
-          cluster
-              .withObject("/metadata")
-              .put("name", name)
-              .putObject("labels")
-              .put("ring", ring)
-              .put("region", name.endsWith("eu") ? "eu" : "us");
-          stack.api().apply(cluster);
-        });
+    RINGS.forEach((name, ring) -> {
+      ObjectNode cluster = example.getFirst().deepCopy();
+      cluster
+          .withObject("/metadata")
+          .put("name", name)
+          .putObject("labels")
+          .put("ring", ring)
+          .put("region", name.endsWith("eu") ? "eu" : "us");
+      stack.api().apply(cluster);
+    });
     lab.awaitReady(1, 1);
     for (String name : RINGS.keySet()) {
       new TestCluster(stack, NAMESPACE, name).awaitReady(1, 1);

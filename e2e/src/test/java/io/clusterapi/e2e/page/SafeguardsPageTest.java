@@ -112,10 +112,9 @@ class SafeguardsPageTest {
     user.clickOn(".snapshots [data-object='EtcdSnapshot/first'] a");
     user.sees(".details", "SHA-256");
     user.sees(".entry.request", "admin");
-    user.await(
-        () ->
-            assertThat(stack.api().list("v1", "Event", NAMESPACE).items())
-                .anyMatch(event -> event.at("/involvedObject/name").asText().equals("first")));
+    user.await(() ->
+        assertThat(stack.api().list("v1", "Event", NAMESPACE).items())
+            .anyMatch(event -> event.at("/involvedObject/name").asText().equals("first")));
     assertThat(clusterctl(0, "describe cluster shop")).contains("Snapshot:   first");
   }
 

@@ -42,18 +42,15 @@ final class AgeErrand implements Action.Errand {
     }
     site.find("RolloutPolicy", "fleet")
         .map(policy -> policy.at("/status/stages/0"))
-        .filter(
-            stage ->
-                stage.path("message").asText().contains("because of their age or image")
-                    && stage.has("changeToApprove"))
+        .filter(stage ->
+            stage.path("message").asText().contains("because of their age or image")
+                && stage.has("changeToApprove"))
         .ifPresent(this::approve);
     Instant limit = Instant.now().minus(AGE);
     return findRefresh(site).filter(MachineRefresh.IDLE::equals).isPresent()
         && site.cluster().machines().stream()
-            .allMatch(
-                machine ->
-                    Instant.parse(machine.at("/metadata/creationTimestamp").asText())
-                        .isAfter(limit));
+            .allMatch(machine ->
+                Instant.parse(machine.at("/metadata/creationTimestamp").asText()).isAfter(limit));
   }
 
   private void approve(JsonNode stage) {
@@ -71,10 +68,9 @@ final class AgeErrand implements Action.Errand {
   private static Optional<MachineRefresh> findRefresh(Site site) {
     return site.cluster()
         .cluster()
-        .flatMap(
-            cluster ->
-                ClusterRollout.of(
-                    Mapper.fromTree(cluster, Cluster.class).getMetadata().getAnnotations()))
+        .flatMap(cluster ->
+            ClusterRollout.of(
+                Mapper.fromTree(cluster, Cluster.class).getMetadata().getAnnotations()))
         .map(ClusterRollout::refresh);
   }
 }

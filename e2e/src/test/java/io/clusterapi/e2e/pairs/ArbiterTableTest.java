@@ -108,14 +108,12 @@ class ArbiterTableTest {
   void anActivityHappensOrWaits(Activity activity, Obstacle obstacle, String acting)
       throws Throwable {
     try (SimulatedRun simulation = new SimulatedRun(activity + "," + obstacle, Settings.seed())) {
-      simulation.inside(
-          () -> {
-            Stack stack = Stack.start(simulation.folder(), List.of("aws"), Map.of());
-            site =
-                new Site(stack, new Site.Shape(false, true, false, false, 1), simulation.folder());
-            play(activity, obstacle, acting);
-            return null;
-          });
+      simulation.inside(() -> {
+        Stack stack = Stack.start(simulation.folder(), List.of("aws"), Map.of());
+        site = new Site(stack, new Site.Shape(false, true, false, false, 1), simulation.folder());
+        play(activity, obstacle, acting);
+        return null;
+      });
     }
   }
 
@@ -208,9 +206,8 @@ class ArbiterTableTest {
         // No health check replaces a lone control-plane Machine.
         site.api().delete(CORE, "Machine", NAMESPACE, machines(Owner.C).getFirst());
         Stream.of(Owner.D, Owner.P)
-            .forEach(
-                owner ->
-                    annotate(machines(owner).getFirst(), "cluster.x-k8s.io/remediate-machine", "''"));
+            .forEach(owner ->
+                annotate(machines(owner).getFirst(), "cluster.x-k8s.io/remediate-machine", "''"));
       }
       case Rotation -> site.order("CredentialRotation", "keys", "targets: [ClusterCA]");
       case Upgrade -> {

@@ -62,9 +62,8 @@ final class BrokenEdit implements Action.Errand {
         site.api().list(BOOTSTRAP, "KubeadmConfig", NAMESPACE).items().stream()
             .filter(BrokenEdit::hasTypo)
             .toList();
-    failed.forEach(
-        config ->
-            site.api().delete(CORE, "Machine", NAMESPACE, config.at("/metadata/name").asText()));
+    failed.forEach(config ->
+        site.api().delete(CORE, "Machine", NAMESPACE, config.at("/metadata/name").asText()));
     nodesLeft |= !failed.isEmpty();
     if (nodesLeft && failed.isEmpty()) {
       deleteTheirNodes();
@@ -77,10 +76,8 @@ final class BrokenEdit implements Action.Errand {
   private boolean isMendHeld() {
     return site.cluster()
         .cluster()
-        .filter(
-            cluster ->
-                Conditions.reason(Conditions.read(cluster), "TopologyReconciled")
-                    .equals("RolloutHeld"))
+        .filter(cluster ->
+            Conditions.reason(Conditions.read(cluster), "TopologyReconciled").equals("RolloutHeld"))
         .isPresent();
   }
 

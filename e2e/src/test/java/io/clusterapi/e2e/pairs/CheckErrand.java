@@ -40,10 +40,8 @@ final class CheckErrand implements Errand {
     if (Instant.now().isBefore(recovery)) {
       assertThat(site.cluster().machines())
           .as("no upgrade starts while the check fails")
-          .allMatch(
-              machine ->
-                  !beforeUpgrade
-                      || !machine.at("/spec/version").asText().equals(Site.VERSIONS.get(1)));
+          .allMatch(machine ->
+              !beforeUpgrade || !machine.at("/spec/version").asText().equals(Site.VERSIONS.get(1)));
       return false;
     }
     if (site.cluster().cluster().map(CheckedWorkload::result).orElse("").startsWith("True")) {

@@ -60,14 +60,13 @@ class PairsTest {
     Site.Shape shape = Site.Shape.choose(random);
     System.out.println(name(actions) + " on " + shape);
     try (SimulatedRun simulation = new SimulatedRun(name(actions), seed)) {
-      simulation.inside(
-          () -> {
-            Stack stack = Stack.start(simulation.folder(), List.of("aws"), Map.of());
-            try (Site site = new Site(stack, shape, simulation.folder())) {
-              new Story(site, random).run(actions);
-            }
-            return null;
-          });
+      simulation.inside(() -> {
+        Stack stack = Stack.start(simulation.folder(), List.of("aws"), Map.of());
+        try (Site site = new Site(stack, shape, simulation.folder())) {
+          new Story(site, random).run(actions);
+        }
+        return null;
+      });
     }
   }
 

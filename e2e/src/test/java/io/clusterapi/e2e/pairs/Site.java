@@ -168,14 +168,13 @@ final class Site implements AutoCloseable {
   void order(String kind, String name, String spec) {
     cluster()
         .cluster()
-        .ifPresent(
-            cluster ->
-                apply(
-                    OPERATIONS,
-                    kind,
-                    name,
-                    "{clusterName: shop, clusterUID: %s, %s}"
-                        .formatted(cluster.at("/metadata/uid"), spec)));
+        .ifPresent(cluster ->
+            apply(
+                OPERATIONS,
+                kind,
+                name,
+                "{clusterName: shop, clusterUID: %s, %s}"
+                    .formatted(cluster.at("/metadata/uid"), spec)));
   }
 
   /** Patches each object of a kind. */
@@ -235,11 +234,10 @@ final class Site implements AutoCloseable {
     List<ObjectNode> machines = cluster().machines();
     return machines.size() == controlPlane + allWorkers()
         && machines.stream()
-            .allMatch(
-                machine ->
-                    machine.at("/spec/version").asText().equals(version)
-                        && !machine.path("metadata").has("deletionTimestamp")
-                        && is(machine, "Ready"))
+            .allMatch(machine ->
+                machine.at("/spec/version").asText().equals(version)
+                    && !machine.path("metadata").has("deletionTimestamp")
+                    && is(machine, "Ready"))
         && cluster().cluster().filter(object -> is(object, "Available")).isPresent();
   }
 

@@ -166,19 +166,15 @@ final class Story {
     if (upgradeHeld) {
       assertThat(site.cluster().machines())
           .as("no held change gets out")
-          .allMatch(
-              one ->
-                  one.at("/spec/version")
-                      .asText(Site.VERSIONS.get(0))
-                      .equals(Site.VERSIONS.get(0)));
+          .allMatch(one ->
+              one.at("/spec/version").asText(Site.VERSIONS.get(0)).equals(Site.VERSIONS.get(0)));
     }
     Optional<ClusterRollout> waiting =
         site.cluster()
             .cluster()
-            .flatMap(
-                cluster ->
-                    ClusterRollout.of(
-                        Mapper.fromTree(cluster, Cluster.class).getMetadata().getAnnotations()))
+            .flatMap(cluster ->
+                ClusterRollout.of(
+                    Mapper.fromTree(cluster, Cluster.class).getMetadata().getAnnotations()))
             .filter(state -> state.waiting() != null && !Clearance.isHolding(state))
             .filter(state -> !upgradeHeld || state.change().version().isEmpty());
     // Two held upgrades add up to a skipped version. The pre-flight names the way around.

@@ -37,15 +37,14 @@ class UndoUpgradeTest {
   void anUpgradeIsUndone(boolean ofClass, boolean held, @TempDir Path clone) throws Throwable {
     Site.Shape shape = new Site.Shape(ofClass, !ofClass, held, false, 1);
     try (SimulatedRun simulation = new SimulatedRun("Undo", Settings.seed())) {
-      simulation.inside(
-          () -> {
-            Stack stack = Stack.start(simulation.folder(), List.of("aws"), Map.of());
-            try (Reader reader = Reader.of(stack, clone)) {
-              reader.with("demo", Site.NAME).with("v1.36.1", NEW);
-              upgradeAndUndo(new Site(stack, shape, simulation.folder()), reader);
-            }
-            return null;
-          });
+      simulation.inside(() -> {
+        Stack stack = Stack.start(simulation.folder(), List.of("aws"), Map.of());
+        try (Reader reader = Reader.of(stack, clone)) {
+          reader.with("demo", Site.NAME).with("v1.36.1", NEW);
+          upgradeAndUndo(new Site(stack, shape, simulation.folder()), reader);
+        }
+        return null;
+      });
     }
   }
 
@@ -91,10 +90,9 @@ class UndoUpgradeTest {
             "the hold",
             () ->
                 site.api().list(CONTROL_PLANE, "KubeadmControlPlane", NAMESPACE).items().stream()
-                    .anyMatch(
-                        plane ->
-                            Conditions.message(Conditions.read(plane), "RollingOut")
-                                .contains("napshot")));
+                    .anyMatch(plane ->
+                        Conditions.message(Conditions.read(plane), "RollingOut")
+                            .contains("napshot")));
     // No object shows when machine-svc has heard of the new version. The time is virtual.
     await().during(Duration.ofSeconds(5)).until(() -> site.runs(Site.VERSIONS.getFirst()));
     String worker =
@@ -110,7 +108,8 @@ class UndoUpgradeTest {
     site.upgrades++;
     site.workers++;
     site.declare();
-    site.cluster().await("a further worker during the hold", () -> site.runs(Site.VERSIONS.getFirst()));
+    site.cluster()
+        .await("a further worker during the hold", () -> site.runs(Site.VERSIONS.getFirst()));
     site.schedule("main");
     site.cluster().await("the first upgrade", () -> site.runs(OLD));
   }

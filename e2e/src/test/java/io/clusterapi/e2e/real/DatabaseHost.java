@@ -47,11 +47,10 @@ final class DatabaseHost implements AutoCloseable {
     // Until sleep runs, the namespaces may be those of this test.
     await()
         .atMost(Settings.patience())
-        .until(
-            () ->
-                Files.readString(Path.of("/proc/" + namespaces.pid() + "/comm"))
-                    .strip()
-                    .equals("sleep"));
+        .until(() ->
+            Files.readString(Path.of("/proc/" + namespaces.pid() + "/comm"))
+                .strip()
+                .equals("sleep"));
     String link = "db" + namespaces.pid();
     run("ip link add %s type veth peer name eth0 netns %d".formatted(link, namespaces.pid()));
     run("ip link set %s master %s up".formatted(link, bridge));

@@ -158,10 +158,8 @@ class ForeignClassTest {
     StringBuilder text = new StringBuilder(COMPONENTS.formatted(type, parts[0]));
     Stream.of(kinds)
         .flatMap(kind -> Stream.of(kind, kind + "Template"))
-        .map(
-            kind ->
-                DEFINITION.formatted(
-                    parts[0], parts[1], kind, kind.toLowerCase(Locale.ROOT), contract))
+        .map(kind ->
+            DEFINITION.formatted(parts[0], parts[1], kind, kind.toLowerCase(Locale.ROOT), contract))
         .forEach(text::append);
     Files.writeString(
         Files.createDirectories(folder.resolve("toy")).resolve(type + "-components.yaml"), text);
@@ -172,10 +170,9 @@ class ForeignClassTest {
     kubectl(
         "apply",
         "--filename=" + Settings.root().resolve("e2e/src/test/resources/foreign/toy-class.yaml"));
-    eventually(
-        () ->
-            assertThat(readCondition("TopologyReconciled").path("message").asText())
-                .contains("the host cluster rejected the request: spec.template.spec.image"));
+    eventually(() ->
+        assertThat(readCondition("TopologyReconciled").path("message").asText())
+            .contains("the host cluster rejected the request: spec.template.spec.image"));
     assertThat(kubectl("get", "toyclusters,toycontrolplanes,machinedeployments", "-o", "name"))
         .isEmpty();
 
@@ -206,10 +203,9 @@ class ForeignClassTest {
   private void upgrade(ToyControlPlane controlPlane) throws Exception {
     controlPlane.upgrades = false;
     changeTopology("{'version': '%s'}".formatted(NEW));
-    eventually(
-        () ->
-            assertThat(readCondition("TopologyReconciled").path("message").asText())
-                .contains("ToyControlPlane upgrading to version " + NEW));
+    eventually(() ->
+        assertThat(readCondition("TopologyReconciled").path("message").asText())
+            .contains("ToyControlPlane upgrading to version " + NEW));
     assertThat(kubectl("get", "machinedeployments", "-o", "jsonpath={..spec.version}"))
         .isEqualTo(OLD);
     controlPlane.upgrades = true;
@@ -235,19 +231,16 @@ class ForeignClassTest {
           "--type=merge",
           "-p",
           quote("{'spec': {'template': {'spec': {'colour': 'green'}}}}"));
-      eventually(
-          () ->
-              assertThat(provider.list("ToyConfig"))
-                  .singleElement()
-                  .matches(
-                      clone ->
-                          clone.at("/spec/colour").asText().equals("green")
-                              && !clone.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)));
+      eventually(() ->
+          assertThat(provider.list("ToyConfig"))
+              .singleElement()
+              .matches(clone ->
+                  clone.at("/spec/colour").asText().equals("green")
+                      && !clone.at("/metadata/annotations").has(InPlaceMarks.IN_PROGRESS)));
 
       assertThat(extension.requests())
-          .anyMatch(
-              request ->
-                  request.at("/desired/bootstrapConfig/spec/colour").asText().equals("green"));
+          .anyMatch(request ->
+              request.at("/desired/bootstrapConfig/spec/colour").asText().equals("green"));
       assertThat(listWorkers()).map(machine -> name(machine)).containsExactly(worker);
     }
   }
@@ -255,11 +248,10 @@ class ForeignClassTest {
   private void delete() throws Exception {
     kubectl("delete", "cluster/toy", "--wait=false");
     eventually(() -> assertThat(provider.list("Cluster")).isEmpty());
-    eventually(
-        () ->
-            assertThat(kubectl("get", "toys,secrets,kubeadmconfigs", "-o", "name").lines())
-                .hasSize(4)
-                .allMatch(name -> name.endsWith("/toys")));
+    eventually(() ->
+        assertThat(kubectl("get", "toys,secrets,kubeadmconfigs", "-o", "name").lines())
+            .hasSize(4)
+            .allMatch(name -> name.endsWith("/toys")));
 
     assertThat(clusterctl(1, "delete -c toy --include-crd")).contains("ToyControlPlaneTemplate");
     kubectl("delete", "toycontrolplanetemplate/toys");
@@ -280,16 +272,14 @@ class ForeignClassTest {
 
   /** Waits until the cluster is available, with one worker that runs this version. */
   private void awaitWorker(String version, String replaced) throws Exception {
-    eventually(
-        () -> {
-          assertThat(listWorkers())
-              .singleElement()
-              .matches(
-                  worker -> worker.at("/status/nodeInfo/kubeletVersion").asText().equals(version))
-              .matches(worker -> !name(worker).equals(replaced));
-          assertThat(readCondition("Available").path("status").asText()).isEqualTo("True");
-          assertThat(provider.list("ToyConfig")).hasSize(1);
-        });
+    eventually(() -> {
+      assertThat(listWorkers())
+          .singleElement()
+          .matches(worker -> worker.at("/status/nodeInfo/kubeletVersion").asText().equals(version))
+          .matches(worker -> !name(worker).equals(replaced));
+      assertThat(readCondition("Available").path("status").asText()).isEqualTo("True");
+      assertThat(provider.list("ToyConfig")).hasSize(1);
+    });
   }
 
   private List<JsonNode> listWorkers() {

@@ -98,10 +98,9 @@ final class ForeignProviderStory implements AutoCloseable {
         host.file(
             mixed.objects().stream().map(JsonNode::toString).collect(Collectors.joining("\n"))));
     kubectl("apply", host.file(readResource("toy-cluster.yaml")));
-    eventually(
-        () ->
-            assertThat(kubectl("get", "cluster/toy", "-o", "jsonpath={.status.conditions}"))
-                .contains("the host cluster has no CustomResourceDefinition for ToyCluster"));
+    eventually(() ->
+        assertThat(kubectl("get", "cluster/toy", "-o", "jsonpath={.status.conditions}"))
+            .contains("the host cluster has no CustomResourceDefinition for ToyCluster"));
   }
 
   private void installProvider() throws Exception {
@@ -166,15 +165,13 @@ final class ForeignProviderStory implements AutoCloseable {
    * Waits until the cluster has this many Machines, all ready and with a kubelet of the version.
    */
   private void awaitMachines(String cluster, String version, int count) throws Exception {
-    eventually(
-        () ->
-            assertThat(provider.list("Machine"))
-                .filteredOn(machine -> machine.at("/spec/clusterName").asText().equals(cluster))
-                .hasSize(count)
-                .allMatch(ForeignProviderStory::isReady)
-                .allMatch(
-                    machine ->
-                        machine.at("/status/nodeInfo/kubeletVersion").asText().equals(version)));
+    eventually(() ->
+        assertThat(provider.list("Machine"))
+            .filteredOn(machine -> machine.at("/spec/clusterName").asText().equals(cluster))
+            .hasSize(count)
+            .allMatch(ForeignProviderStory::isReady)
+            .allMatch(
+                machine -> machine.at("/status/nodeInfo/kubeletVersion").asText().equals(version)));
   }
 
   private static boolean isReady(JsonNode machine) {

@@ -126,10 +126,8 @@ final class HostedStack implements AutoCloseable {
     await()
         .atMost(Settings.patience())
         .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(
-            () ->
-                assertThat(host.ok("api-resources"))
-                    .contains("kubeadmconfigs", "clusterresourcesets"));
+        .untilAsserted(() ->
+            assertThat(host.ok("api-resources")).contains("kubeadmconfigs", "clusterresourcesets"));
   }
 
   private static boolean isFor(String apiService, String apiVersion) {

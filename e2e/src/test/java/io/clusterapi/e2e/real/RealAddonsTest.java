@@ -111,11 +111,10 @@ class RealAddonsTest {
         "two Nodes lack their network",
         () ->
             cluster.nodes().stream()
-                    .filter(
-                        node ->
-                            RealCluster.condition(node, "Ready")
-                                .toString()
-                                .contains("NetworkPluginNotReady"))
+                    .filter(node ->
+                        RealCluster.condition(node, "Ready")
+                            .toString()
+                            .contains("NetworkPluginNotReady"))
                     .count()
                 == 2);
     RealCluster.apply(
@@ -156,13 +155,12 @@ class RealAddonsTest {
   private void restoreAnOlderRelease() throws IOException {
     cluster.addFolderStore(snapshots);
     new RestoreDrill(cluster)
-        .loseTheOnlyMachineAfter(
-            () -> {
-              cluster.patch(ADDONS, "HelmChartProxy", "routes", "spec: {version: 1.2.0}");
-              awaitRelease("demo", "RolloutHeld 1.1.0");
-              cluster.clusterctl(0, "rollout release demo");
-              checkNetwork("1.2.0");
-            });
+        .loseTheOnlyMachineAfter(() -> {
+          cluster.patch(ADDONS, "HelmChartProxy", "routes", "spec: {version: 1.2.0}");
+          awaitRelease("demo", "RolloutHeld 1.1.0");
+          cluster.clusterctl(0, "rollout release demo");
+          checkNetwork("1.2.0");
+        });
     checkNetwork("1.2.0");
   }
 
@@ -216,11 +214,10 @@ class RealAddonsTest {
                 .list(ADDONS, "HelmReleaseProxy", NAMESPACE, Groups.CLUSTER_NAME_LABEL + "=" + name)
                 .items()
                 .stream()
-                .map(
-                    release ->
-                        RealCluster.condition(release, "Ready").path("reason").asText()
-                            + " "
-                            + release.at("/status/version").asText())
+                .map(release ->
+                    RealCluster.condition(release, "Ready").path("reason").asText()
+                        + " "
+                        + release.at("/status/version").asText())
                 .anyMatch(state::equals));
   }
 }

@@ -248,12 +248,11 @@ class RealBootstrapTest {
           List<ObjectNode> pods = listReplicas();
           return pods.size() == 2
               && pods.stream()
-                  .allMatch(
-                      pod ->
-                          pod.at("/metadata/deletionTimestamp").isMissingNode()
-                              && share
-                                  .matcher(cluster.api().log(SYSTEM, RealCluster.name(pod), 20))
-                                  .find());
+                  .allMatch(pod ->
+                      pod.at("/metadata/deletionTimestamp").isMissingNode()
+                          && share
+                              .matcher(cluster.api().log(SYSTEM, RealCluster.name(pod), 20))
+                              .find());
         });
     return listReplicas().stream().map(RealCluster::name).toList();
   }
@@ -284,18 +283,17 @@ class RealBootstrapTest {
   }
 
   private static void tryOut(String name) {
-    Bundle.read(describeCluster(name), _ -> Optional.empty())
-        .tryOut(cluster.api(), _ -> {});
+    Bundle.read(describeCluster(name), _ -> Optional.empty()).tryOut(cluster.api(), _ -> {});
   }
 
   private static String describeCluster(String name) {
     return """
-        apiVersion: cluster.x-k8s.io/v1beta2
-        kind: Cluster
-        metadata: {name: %s, namespace: default}
-        spec:
-          infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevCluster, name: %1$s}
-        """
+    apiVersion: cluster.x-k8s.io/v1beta2
+    kind: Cluster
+    metadata: {name: %s, namespace: default}
+    spec:
+      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevCluster, name: %1$s}
+    """
         .formatted(name);
   }
 

@@ -45,21 +45,21 @@ import org.junit.jupiter.api.io.TempDir;
 class RealHelmTest {
   private static final String SETTINGS =
       """
-    apiVersion: v1
-    kind: ConfigMap
-    metadata: {name: demo}
-    data: {word: {{ .Values.word | default "none" }} }
-    """;
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: demo}
+      data: {word: {{ .Values.word | default "none" }} }
+      """;
 
   /** No Job ends here, since the cluster has no nodes. */
   private static final String JOB =
       """
-    ---
-    apiVersion: batch/v1
-    kind: Job
-    metadata: {name: %s, annotations: {%s}}
-    spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}
-    """;
+      ---
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: %s, annotations: {%s}}
+      spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}
+      """;
 
   private static final Place DEMO = new Place("add-ons", "demo");
 
@@ -264,10 +264,10 @@ class RealHelmTest {
   private ChartInputs inputs(String values) {
     String chart =
         """
-     metadata: {name: demo}
-     spec: {repoURL: "https://charts.example", chartName: demo, namespace: add-ons, valuesTemplate: "%s",
-       clusterSelector: {matchLabels: {demo: wanted}}, options: {timeout: 5m, upgrade: {maxHistory: 2}}}
-     """
+        metadata: {name: demo}
+        spec: {repoURL: "https://charts.example", chartName: demo, namespace: add-ons, valuesTemplate: "%s",
+          clusterSelector: {matchLabels: {demo: wanted}}, options: {timeout: 5m, upgrade: {maxHistory: 2}}}
+        """
             .formatted(values);
     return new ChartInputs(
         (kind, name) ->

@@ -99,23 +99,21 @@ class RealHostTest {
   @Test
   void kubectlWorksThroughTheAggregatorWithTheHostsRoles() throws Exception {
     for (String form : new String[] {"plaintext", "plaintext-openapiv2"}) {
-      eventually(
-          () ->
-              assertThat(host.ok("explain", "machinedeployment.spec.replicas", "--output=" + form))
-                  .contains("<integer>"));
+      eventually(() ->
+          assertThat(host.ok("explain", "machinedeployment.spec.replicas", "--output=" + form))
+              .contains("<integer>"));
     }
     host.ok("create", "namespace", "team");
     host.ok("create", "rolebinding", "eve", "-n", "team", "--clusterrole=edit", "--user=eve");
 
-    eventually(
-        () ->
-            host.ok(
-                "apply",
-                "--server-side",
-                "--as=eve",
-                "-n",
-                "team",
-                host.file(CLUSTER.formatted("demo"))));
+    eventually(() ->
+        host.ok(
+            "apply",
+            "--server-side",
+            "--as=eve",
+            "-n",
+            "team",
+            host.file(CLUSTER.formatted("demo"))));
 
     assertThat(host.ok("get", "cl", "--as=eve", "-n", "team")).contains("PHASE", "demo");
     assertThat(host.run("get", "cl", "--as=eve", "-A").output()).contains("Forbidden");
@@ -176,11 +174,10 @@ class RealHostTest {
             """
                 .formatted(CLUSTER_RULES)));
 
-    eventually(
-        () ->
-            assertThat(tryCluster("policy", "big"))
-                .contains(
-                    "ValidatingAdmissionPolicy 'names' with binding 'names' denied request: der Name ist zu groß"));
+    eventually(() ->
+        assertThat(tryCluster("policy", "big"))
+            .contains(
+                "ValidatingAdmissionPolicy 'names' with binding 'names' denied request: der Name ist zu groß"));
 
     assertThat(host.run("apply", "-n", "policy", host.file(CLUSTER.formatted("big"))).code())
         .isNotZero();
@@ -212,11 +209,9 @@ class RealHostTest {
                     .formatted(type, CLUSTER_RULES, webhook.port(), type, webhook.caBundle())));
       }
 
-      eventually(
-          () ->
-              assertThat(tryCluster("hooked", "big"))
-                  .contains(
-                      "admission webhook \"owners.example.com\" denied the request: too big"));
+      eventually(() ->
+          assertThat(tryCluster("hooked", "big"))
+              .contains("admission webhook \"owners.example.com\" denied the request: too big"));
 
       assertThat(
               host.ok(
@@ -250,10 +245,9 @@ class RealHostTest {
     eventually(() -> assertThat(host.ok(readOwners)).isEqualTo("b"));
 
     host.ok("delete", "cm/b", "-n", "owned");
-    eventually(
-        () ->
-            assertThat(host.run("get", "awsmachinetemplate/t", "-n", "owned").output())
-                .contains("NotFound"));
+    eventually(() ->
+        assertThat(host.run("get", "awsmachinetemplate/t", "-n", "owned").output())
+            .contains("NotFound"));
   }
 
   @Test
@@ -276,10 +270,9 @@ class RealHostTest {
     host.ok("annotate", "-n", "kept", "cl/shop", "ns/marked", Protection.ANNOTATION + "=true");
 
     for (String object : List.of("ns/kept", "secret/shop-sa", "ns/marked")) {
-      eventually(
-          () ->
-              assertThat(host.run("delete", "--dry-run=server", "-n", "kept", object).output())
-                  .contains("denied request", Protection.ANNOTATION));
+      eventually(() ->
+          assertThat(host.run("delete", "--dry-run=server", "-n", "kept", object).output())
+              .contains("denied request", Protection.ANNOTATION));
     }
     host.ok("delete", "secret/other", "-n", "kept");
     host.ok("annotate", "ns/marked", Protection.ANNOTATION + "-");
@@ -287,10 +280,8 @@ class RealHostTest {
 
     host.ok("delete", policies);
     eventually(() -> host.ok("delete", "ns/kept", "--wait=false"));
-    eventually(
-        () ->
-            assertThat(host.ok("get", "ns/kept", "-o", "json"))
-                .contains("shop", "it is protected"));
+    eventually(() ->
+        assertThat(host.ok("get", "ns/kept", "-o", "json")).contains("shop", "it is protected"));
     assertThat(host.ok("get", "cl/shop", "awsmachinetemplate/t", "-n", "kept", "-o", "json"))
         .doesNotContain("deletionTimestamp");
   }
@@ -305,11 +296,9 @@ class RealHostTest {
         "-n",
         "limited",
         "--hard=count/awsmachinetemplates.infrastructure.cluster.x-k8s.io=2");
-    eventually(
-        () ->
-            assertThat(
-                    host.ok("get", "quota/few", "-n", "limited", "-o", "jsonpath={.status.used}"))
-                .contains("awsmachinetemplates"));
+    eventually(() ->
+        assertThat(host.ok("get", "quota/few", "-n", "limited", "-o", "jsonpath={.status.used}"))
+            .contains("awsmachinetemplates"));
 
     String three =
         String.join(
@@ -344,11 +333,9 @@ class RealHostTest {
         host.file(
             definition
                 + "  - {name: v1beta1, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}\n"));
-    eventually(
-        () ->
-            assertThat(host.run("get", older).output())
-                .contains(
-                    "CustomResourceDefinition helmchartproxies.addons.cluster.x-k8s.io serves"));
+    eventually(() ->
+        assertThat(host.run("get", older).output())
+            .contains("CustomResourceDefinition helmchartproxies.addons.cluster.x-k8s.io serves"));
     host.ok("get", "--raw=/apis/addons.cluster.x-k8s.io/v1beta1");
     host.ok("apply", host.file(definition));
 

@@ -48,11 +48,10 @@ class RealRestoreTest {
   void theFenceOfASuccessorSurvivesAnEtcdRestore() {
     RealCluster old = cluster;
     try {
-      drill.loseTheOnlyMachineUnderASuccessor(
-          () -> {
-            cluster = old.restoreElsewhere(folder);
-            return cluster;
-          });
+      drill.loseTheOnlyMachineUnderASuccessor(() -> {
+        cluster = old.restoreElsewhere(folder);
+        return cluster;
+      });
     } finally {
       if (cluster != old) {
         old.close();

@@ -133,10 +133,9 @@ class RealRightsTest {
     // Kubernetes learns of Roles and bindings a moment later, in their order.
     await()
         .atMost(Settings.patience())
-        .until(
-            () ->
-                post(kubernetes, "eve", path(namespace, "roles?dryRun=All"), role("probe", ""))
-                    .equals("201"));
+        .until(() ->
+            post(kubernetes, "eve", path(namespace, "roles?dryRun=All"), role("probe", ""))
+                .equals("201"));
   }
 
   private void grant(String namespace, String verb, String names, String subject) {

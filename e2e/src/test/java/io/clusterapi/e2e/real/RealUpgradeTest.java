@@ -175,23 +175,21 @@ class RealUpgradeTest {
                   "infrastructure.cluster.x-k8s.io/v1beta2")
               .entrySet()
               .stream()
-              .flatMap(
-                  kind ->
-                      client
-                          .genericKubernetesResources(kind.getValue(), kind.getKey())
-                          .inNamespace(NAMESPACE)
-                          .resources())
+              .flatMap(kind ->
+                  client
+                      .genericKubernetesResources(kind.getValue(), kind.getKey())
+                      .inNamespace(NAMESPACE)
+                      .resources())
               .toList();
       AtomicInteger writes = new AtomicInteger();
       try (Caller user =
-          Caller.start(
-              () ->
-                  objects
-                      .get(writes.incrementAndGet() % objects.size())
-                      .patch(
-                          PatchContext.of(PatchType.JSON_MERGE),
-                          "{\"metadata\": {\"annotations\": {\"write\": \"%s\"}}}"
-                              .formatted(writes)))) {
+          Caller.start(() ->
+              objects
+                  .get(writes.incrementAndGet() % objects.size())
+                  .patch(
+                      PatchContext.of(PatchType.JSON_MERGE),
+                      "{\"metadata\": {\"annotations\": {\"write\": \"%s\"}}}"
+                          .formatted(writes)))) {
         step.execute();
         awaitPods();
         System.out.printf("%d writes during %s%n%s%n", user.calls(), name, user.failures());

@@ -77,19 +77,16 @@ record ToolCases(RealApiServer host, Path folder) {
 
       patch("cluster/shop", "{topology: {version: v1.35.3}}");
 
-      eventually(
-          () ->
-              assertThat(read("cluster/shop", ".status.conditions"))
-                  .contains(
-                      "the extension on-beforeclusterupgrade.gate is blocking the Cluster: no backup yet"));
+      eventually(() ->
+          assertThat(read("cluster/shop", ".status.conditions"))
+              .contains(
+                  "the extension on-beforeclusterupgrade.gate is blocking the Cluster: no backup yet"));
       assertThat(read("kubeadmcontrolplanes", ".items[*].spec.version")).isEqualTo("v1.34.6");
 
       extension.on("BeforeClusterUpgrade", (_, _) -> {});
 
-      eventually(
-          () ->
-              assertThat(read("kubeadmcontrolplanes", ".items[*].spec.version"))
-                  .isEqualTo("v1.34.8"));
+      eventually(() ->
+          assertThat(read("kubeadmcontrolplanes", ".items[*].spec.version")).isEqualTo("v1.34.8"));
       // The rest of the upgrade would slow the other cases down.
       patch("cluster/shop", "{paused: true}");
     }
@@ -133,12 +130,11 @@ record ToolCases(RealApiServer host, Path folder) {
 
   /** The autoscaler reads it to scale from zero. */
   void readCapacity() throws Exception {
-    eventually(
-        () -> {
-          String template =
-              read("machinedeployments", ".items[0].spec.template.spec.infrastructureRef.name");
-          assertThat(read("awsmachinetemplate/" + template, ".status.capacity.cpu")).isEqualTo("2");
-        });
+    eventually(() -> {
+      String template =
+          read("machinedeployments", ".items[0].spec.template.spec.infrastructureRef.name");
+      assertThat(read("awsmachinetemplate/" + template, ".status.capacity.cpu")).isEqualTo("2");
+    });
   }
 
   /** The host deletes the objects of a definition with it, but only those in its own store. */

@@ -30,7 +30,8 @@ final class ToyControlPlane {
   private static final String METADATA =
       """
       {'name': '%1$s', 'labels': {'cluster.x-k8s.io/cluster-name': '%2$s', 'cluster.x-k8s.io/control-plane': ''},
-       'ownerReferences': [{'apiVersion': '%3$s', 'kind': 'ToyControlPlane', 'name': '%1$s', 'uid': '%4$s', 'controller': %5$s}]}""";
+       'ownerReferences': [{'apiVersion': '%3$s', 'kind': 'ToyControlPlane', 'name': '%1$s', 'uid': '%4$s', 'controller': %5$s}]}\
+      """;
 
   /** While false, an upgrade does not end. */
   volatile boolean upgrades = true;
@@ -84,7 +85,8 @@ final class ToyControlPlane {
         plane,
         """
         {'status': {'initialized': true, 'ready': true, 'version': '%s', 'replicas': 1, 'readyReplicas': 1, 'updatedReplicas': 1,
-         'conditions': [{'type': 'Ready', 'status': 'True'}]}}"""
+         'conditions': [{'type': 'Ready', 'status': 'True'}]}}\
+        """
             .formatted(version));
   }
 
@@ -103,14 +105,16 @@ final class ToyControlPlane {
         """
         {'apiVersion': 'bootstrap.cluster.x-k8s.io/v1beta2', 'kind': 'KubeadmConfig', 'metadata': %s,
          'spec': {'preKubeadmCommands': ['swapoff -a'], 'initConfiguration': {'nodeRegistration': {
-           'kubeletExtraArgs': [{'name': 'provider-id', 'value': 'toy://{{ v1.instance_id }}'}]}}}}"""
+           'kubeletExtraArgs': [{'name': 'provider-id', 'value': 'toy://{{ v1.instance_id }}'}]}}}}\
+        """
             .formatted(part));
     provider.createIfAbsent(
         """
         {'apiVersion': 'cluster.x-k8s.io/v1beta1', 'kind': 'Machine', 'metadata': %1$s,
          'spec': {'clusterName': '%2$s', 'version': '%3$s',
            'infrastructureRef': {'apiVersion': '%4$s', 'kind': 'ToyMachine', 'name': '%5$s'},
-           'bootstrap': {'configRef': {'apiVersion': 'bootstrap.cluster.x-k8s.io/v1beta1', 'kind': 'KubeadmConfig', 'name': '%5$s'}}}}"""
+           'bootstrap': {'configRef': {'apiVersion': 'bootstrap.cluster.x-k8s.io/v1beta1', 'kind': 'KubeadmConfig', 'name': '%5$s'}}}}\
+        """
             .formatted(
                 METADATA.formatted(name(plane), cluster, API_VERSION, uid, true),
                 cluster,

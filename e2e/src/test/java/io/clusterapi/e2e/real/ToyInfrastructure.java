@@ -58,7 +58,8 @@ final class ToyInfrastructure {
           object,
           """
           {'spec': {'controlPlaneEndpoint': {'host': '%s', 'port': 6443}},
-           'status': {'initialization': {'provisioned': true}, 'failureDomains': [{'name': 'rack-1', 'controlPlane': true}]}}"""
+           'status': {'initialization': {'provisioned': true}, 'failureDomains': [{'name': 'rack-1', 'controlPlane': true}]}}\
+          """
               .formatted(host));
     }
   }

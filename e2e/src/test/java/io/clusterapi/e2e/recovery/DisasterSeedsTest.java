@@ -50,11 +50,10 @@ class DisasterSeedsTest {
     try (passphrases;
         SimulatedRun simulation = new SimulatedRun("Disasters", seed)) {
       outcome =
-          simulation.inside(
-              () -> {
-                Stack stack = Stack.start(simulation.folder(), List.of("aws"), SLOW_INSTANCES);
-                return new Story(disaster, stack, simulation.folder()).run();
-              });
+          simulation.inside(() -> {
+            Stack stack = Stack.start(simulation.folder(), List.of("aws"), SLOW_INSTANCES);
+            return new Story(disaster, stack, simulation.folder()).run();
+          });
     } catch (AssertionError | Exception failure) {
       failure.addSuppressed(
           new AssertionError(

@@ -194,12 +194,11 @@ final class PatroniCluster implements AutoCloseable {
     Path pidFile = member.patroni().logFile().resolveSibling("data/postmaster.pid");
     try {
       ProcessHandle.of(Long.parseLong(Files.readAllLines(pidFile).getFirst()))
-          .ifPresent(
-              server -> {
-                List<ProcessHandle> children = server.descendants().toList();
-                server.destroyForcibly();
-                children.forEach(ProcessHandle::destroyForcibly);
-              });
+          .ifPresent(server -> {
+            List<ProcessHandle> children = server.descendants().toList();
+            server.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+          });
     } catch (IOException _) {
       // There is no server to end.
     }

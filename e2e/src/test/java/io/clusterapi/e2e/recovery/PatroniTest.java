@@ -69,14 +69,12 @@ class PatroniTest {
 
     await("the hold")
         .atMost(Settings.patience())
-        .until(
-            () ->
-                Supervisor.services(stack.local()).stream()
-                    .filter(service -> service != Component.GATEWAY)
-                    .allMatch(
-                        one ->
-                            supervisor.restarted().contains(one)
-                                && ServicePages.health(stack, one).contains("database went back")));
+        .until(() ->
+            Supervisor.services(stack.local()).stream()
+                .filter(service -> service != Component.GATEWAY)
+                .allMatch(one ->
+                    supervisor.restarted().contains(one)
+                        && ServicePages.health(stack, one).contains("database went back")));
     await("the cause in describe")
         .atMost(Settings.patience())
         .ignoreExceptions()

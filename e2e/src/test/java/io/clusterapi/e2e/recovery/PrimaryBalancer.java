@@ -38,11 +38,10 @@ final class PrimaryBalancer implements AutoCloseable {
     vertx
         .executeBlocking(() -> primary.get().orElseThrow(), false)
         .compose(target -> client.connect(target, LOOPBACK))
-        .onSuccess(
-            server -> {
-              socket.pipeTo(server);
-              server.pipeTo(socket);
-            })
+        .onSuccess(server -> {
+          socket.pipeTo(server);
+          server.pipeTo(socket);
+        })
         .onFailure(_ -> socket.close());
   }
 

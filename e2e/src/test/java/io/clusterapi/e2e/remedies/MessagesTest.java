@@ -209,13 +209,12 @@ class MessagesTest {
         texts
             .filter(message -> message.text().matches("(?s).*\\w \\S+ .*"))
             .filter(message -> !message.file().toString().endsWith(".js") || named != FIELD)
-            .flatMap(
-                message ->
-                    named
-                        .matcher(message.text())
-                        .results()
-                        .map(MatchResult::group)
-                        .map(name -> new Message(message.file(), name)))
+            .flatMap(message ->
+                named
+                    .matcher(message.text())
+                    .results()
+                    .map(MatchResult::group)
+                    .map(name -> new Message(message.file(), name)))
             .toList();
     System.out.printf("%d %s%n", found.size(), what);
 

@@ -124,7 +124,8 @@ class RemediesTest {
     ApiClient workload =
         ApiClient.of(Files.writeString(folder.resolve("kubeconfig"), lost.kubeconfig()));
     try (SimulatedClouds clouds = new SimulatedClouds(stack)) {
-      new SimulatedSite(stack, clouds, lost, workload).destroy(lost.controlPlaneMachines().getFirst());
+      new SimulatedSite(stack, clouds, lost, workload)
+          .destroy(lost.controlPlaneMachines().getFirst());
     }
     lost.await("a remedy", () -> availability(lost).contains("clusterctl "));
 

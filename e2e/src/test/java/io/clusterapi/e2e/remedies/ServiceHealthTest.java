@@ -58,11 +58,10 @@ class ServiceHealthTest {
   void allAreHealthyAgain() {
     stack.local().options().components().stream()
         .filter(Component.services()::contains)
-        .forEach(
-            service ->
-                await(service.id())
-                    .atMost(Duration.ofMinutes(2))
-                    .untilAsserted(() -> assertThat(troubles(service)).isEmpty()));
+        .forEach(service ->
+            await(service.id())
+                .atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(troubles(service)).isEmpty()));
   }
 
   @Test

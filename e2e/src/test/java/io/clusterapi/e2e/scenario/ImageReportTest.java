@@ -62,18 +62,17 @@ class ImageReportTest {
   @Test
   void imagesAreReportedAndPinned() throws Throwable {
     try (SimulatedRun simulation = new SimulatedRun("ImageReport", Settings.seed())) {
-      simulation.inside(
-          () -> {
-            stack = Stack.start(simulation.folder(), List.of("aws", "azure"), Map.of());
-            images = new OwnImages(stack);
-            clouds = new SimulatedClouds(stack);
-            moreClustersNeedNoMoreLookups();
-            scalingKeepsThePinnedImage();
-            aDeniedLookupIsUnknown();
-            aDeletedImageIsReportedBeforeARepairNeedsIt();
-            anImageOfOneAccountIsNotShownToAnother();
-            return null;
-          });
+      simulation.inside(() -> {
+        stack = Stack.start(simulation.folder(), List.of("aws", "azure"), Map.of());
+        images = new OwnImages(stack);
+        clouds = new SimulatedClouds(stack);
+        moreClustersNeedNoMoreLookups();
+        scalingKeepsThePinnedImage();
+        aDeniedLookupIsUnknown();
+        aDeletedImageIsReportedBeforeARepairNeedsIt();
+        anImageOfOneAccountIsNotShownToAnother();
+        return null;
+      });
     }
   }
 

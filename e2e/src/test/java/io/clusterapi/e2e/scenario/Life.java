@@ -39,14 +39,13 @@ final class Life {
       long began = System.nanoTime();
       simulation.inside(() -> createScaleUpgradeDelete(run));
       Duration took = Duration.ofNanos(System.nanoTime() - began);
-      return simulation.inside(
-          () -> {
-            run.close();
-            assertDeletionStagesInOrder(stack);
-            assertThat(StoredBytesInvariant.check(stack.local(), ""))
-                .contains("Cluster", "Machine", "KubeadmConfig", "AWSCluster", "AWSMachine");
-            return new Result(Journal.of(stack.events().records()), took);
-          });
+      return simulation.inside(() -> {
+        run.close();
+        assertDeletionStagesInOrder(stack);
+        assertThat(StoredBytesInvariant.check(stack.local(), ""))
+            .contains("Cluster", "Machine", "KubeadmConfig", "AWSCluster", "AWSMachine");
+        return new Result(Journal.of(stack.events().records()), took);
+      });
     }
   }
 

@@ -75,11 +75,10 @@ class LifeTest {
 
   private WeakReference<Simulation> startAndEnd(String name) throws Throwable {
     try (SimulatedRun run = new SimulatedRun(name, seed)) {
-      return run.inside(
-          () -> {
-            Stack.start(run.folder(), List.of("aws"), Map.of());
-            return new WeakReference<>(Simulation.current());
-          });
+      return run.inside(() -> {
+        Stack.start(run.folder(), List.of("aws"), Map.of());
+        return new WeakReference<>(Simulation.current());
+      });
     }
   }
 

@@ -40,18 +40,17 @@ class OutdatedClusterTest {
   void aDeletedImageIsReportedBeforeARepairNeedsIt() throws Throwable {
     String date = EndOfLifeDates.findMinor(Recipe.KUBERNETES).orElseThrow() + "=2099-01-01";
     try (SimulatedRun simulation = new SimulatedRun("OutdatedCluster", Settings.seed())) {
-      simulation.inside(
-          () -> {
-            stack =
-                Stack.start(
-                    simulation.folder(),
-                    List.of("aws", "azure"),
-                    Map.of(),
-                    options -> options.withServiceSettings(Map.of(EndOfLifeDates.SETTING, date)));
-            cluster = new TestCluster(stack, NAMESPACE, NAME);
-            loseAndReplaceTheImage(new OwnImages(stack));
-            return null;
-          });
+      simulation.inside(() -> {
+        stack =
+            Stack.start(
+                simulation.folder(),
+                List.of("aws", "azure"),
+                Map.of(),
+                options -> options.withServiceSettings(Map.of(EndOfLifeDates.SETTING, date)));
+        cluster = new TestCluster(stack, NAMESPACE, NAME);
+        loseAndReplaceTheImage(new OwnImages(stack));
+        return null;
+      });
     }
   }
 

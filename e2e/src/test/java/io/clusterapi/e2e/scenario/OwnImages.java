@@ -127,11 +127,10 @@ final class OwnImages {
       Instant time = Instant.parse(entry.path("time").asText());
       String image = entry.at("/detail/image").asText();
       if (entry.path("action").asText().equals("delete")) {
-        boots.replaceAll(
-            boot ->
-                boot.id.equals(id) && boot.deleted == null
-                    ? new Boot(id, boot.image, boot.created, time)
-                    : boot);
+        boots.replaceAll(boot ->
+            boot.id.equals(id) && boot.deleted == null
+                ? new Boot(id, boot.image, boot.created, time)
+                : boot);
       } else if (!image.isEmpty() && isOf(cluster, entry)) {
         boots.add(new Boot(id, Integer.parseInt(image.replaceFirst(".*\\D", "")), time, null));
       }

@@ -139,22 +139,21 @@ class PatchedYearTest {
   @Test
   void aBrokenImageStopsAtTheCanaryAndTheNextOneHealsIt() throws Throwable {
     try (SimulatedRun simulation = new SimulatedRun("PatchedYear", Settings.seed())) {
-      simulation.inside(
-          () -> {
-            stack = Stack.start(simulation.folder(), List.of("aws", "azure"), Map.of());
-            images = new OwnImages(stack);
-            declare();
-            Map<String, Long> declared = generations();
-            LocalDate monday = LocalDate.now(ZoneOffset.UTC);
-            for (int week = 0; week < WEEKS; week++) {
-              for (Stage stage : STAGES) {
-                visitWindow(monday.plusWeeks(week).with(stage.day));
-              }
-            }
-            assertThat(generations()).as("the generations of the specs").isEqualTo(declared);
-            judge();
-            return null;
-          });
+      simulation.inside(() -> {
+        stack = Stack.start(simulation.folder(), List.of("aws", "azure"), Map.of());
+        images = new OwnImages(stack);
+        declare();
+        Map<String, Long> declared = generations();
+        LocalDate monday = LocalDate.now(ZoneOffset.UTC);
+        for (int week = 0; week < WEEKS; week++) {
+          for (Stage stage : STAGES) {
+            visitWindow(monday.plusWeeks(week).with(stage.day));
+          }
+        }
+        assertThat(generations()).as("the generations of the specs").isEqualTo(declared);
+        judge();
+        return null;
+      });
     }
   }
 
@@ -316,13 +315,11 @@ class PatchedYearTest {
         assertThat(boots)
             .as("the instances of %s, after %s", name, earlier)
             .filteredOn(boot -> boot.image() > 0)
-            .allMatch(
-                boot ->
-                    proofs.stream()
-                        .anyMatch(
-                            proof ->
-                                proof.image() == boot.image()
-                                    && proof.created().plus(SOAK).isBefore(boot.created())));
+            .allMatch(boot ->
+                proofs.stream()
+                    .anyMatch(proof ->
+                        proof.image() == boot.image()
+                            && proof.created().plus(SOAK).isBefore(boot.created())));
       }
     }
   }
@@ -357,17 +354,15 @@ class PatchedYearTest {
             "MachineDeployment", TestCluster.CORE,
             "KubeadmControlPlane", TestCluster.CONTROL_PLANE,
             "RolloutPolicy", OPERATIONS)
-        .forEach(
-            (kind, version) ->
-                stack
-                    .api()
-                    .list(version, kind, NAMESPACE)
-                    .items()
-                    .forEach(
-                        object ->
-                            all.put(
-                                kind + " " + object.at("/metadata/name").asText(),
-                                object.at("/metadata/generation").asLong())));
+        .forEach((kind, version) ->
+            stack
+                .api()
+                .list(version, kind, NAMESPACE)
+                .items()
+                .forEach(object ->
+                    all.put(
+                        kind + " " + object.at("/metadata/name").asText(),
+                        object.at("/metadata/generation").asLong())));
     return all;
   }
 

@@ -61,7 +61,8 @@ class RestartTest {
     String plan =
         """
         {"cluster": "shop", "changes": [{"action": "patch", "apiVersion": "%s",
-          "kind": "MachineDeployment", "name": "shop-md-0", "patch": {"spec": {"replicas": 2}}}]}"""
+          "kind": "MachineDeployment", "name": "shop-md-0", "patch": {"spec": {"replicas": 2}}}]}\
+        """
             .formatted(TestCluster.CORE);
     String plans = "/apis/plans.cluster.x-k8s.io/v1alpha1/namespaces/default/plans";
     assertServedAfterRestart(
@@ -88,7 +89,8 @@ class RestartTest {
       String cluster =
           """
           {"apiVersion": "%s", "kind": "Cluster", "metadata": {"name": "c%d"}, "spec": {"paused": true,
-            "infrastructureRef": {"apiGroup": "infrastructure.cluster.x-k8s.io", "kind": "AWSCluster", "name": "c%d"}}}"""
+            "infrastructureRef": {"apiGroup": "infrastructure.cluster.x-k8s.io", "kind": "AWSCluster", "name": "c%d"}}}\
+          """
               .formatted(TestCluster.CORE, i, i);
       Answer created = stack.http().send("POST", fleet, "application/json", cluster);
       assertThat(created.code()).as(created.text()).isEqualTo(201);
@@ -127,21 +129,19 @@ class RestartTest {
     await()
         .atMost(Settings.patience())
         .pollInterval(Duration.ofSeconds(10))
-        .untilAsserted(
-            () ->
-                findRecords((_, last) -> last)
-                    .forEach(
-                        (key, last) -> {
-                          assertThat(last.value() == null)
-                              .as("%s is deleted", key)
-                              .isEqualTo(newest.get(key).value() == null);
-                          assertThat(revision(last))
-                              .as(key)
-                              .isGreaterThanOrEqualTo(revision(newest.get(key)));
-                          if (revision(last) == revision(newest.get(key))) {
-                            assertThat(last.value()).as(key).isEqualTo(newest.get(key).value());
-                          }
-                        }));
+        .untilAsserted(() ->
+            findRecords((_, last) -> last)
+                .forEach((key, last) -> {
+                  assertThat(last.value() == null)
+                      .as("%s is deleted", key)
+                      .isEqualTo(newest.get(key).value() == null);
+                  assertThat(revision(last))
+                      .as(key)
+                      .isGreaterThanOrEqualTo(revision(newest.get(key)));
+                  if (revision(last) == revision(newest.get(key))) {
+                    assertThat(last.value()).as(key).isEqualTo(newest.get(key).value());
+                  }
+                }));
     awaitConsumers();
     assertThat(findViews()).isEqualTo(views);
   }
@@ -151,11 +151,10 @@ class RestartTest {
     await()
         .atMost(Settings.patience())
         .during(Duration.ofSeconds(2))
-        .until(
-            () ->
-                stack.plane().log().lag(groups).values().stream()
-                    .flatMap(topics -> topics.values().stream())
-                    .allMatch(lag -> lag == 0));
+        .until(() ->
+            stack.plane().log().lag(groups).values().stream()
+                .flatMap(topics -> topics.values().stream())
+                .allMatch(lag -> lag == 0));
   }
 
   private Map<String, ConsumerRecord<String, byte[]>> findRecords(

@@ -39,15 +39,14 @@ class SeedsTest {
     List<String> clouds = Component.infrastructures();
     String cloud = clouds.get(Math.floorMod(seed, clouds.size()));
     try (SimulatedRun simulation = new SimulatedRun("Seeds", seed)) {
-      simulation.inside(
-          () -> {
-            Stack stack = Stack.start(simulation.folder(), List.of(cloud), Map.of());
-            try (Recording run = Recording.start(stack, "seeds", seed)) {
-              live(run, cloud);
-            }
-            System.out.printf("seed %d on %s: %s%n", seed, cloud, stack.plane().faults().struck());
-            return null;
-          });
+      simulation.inside(() -> {
+        Stack stack = Stack.start(simulation.folder(), List.of(cloud), Map.of());
+        try (Recording run = Recording.start(stack, "seeds", seed)) {
+          live(run, cloud);
+        }
+        System.out.printf("seed %d on %s: %s%n", seed, cloud, stack.plane().faults().struck());
+        return null;
+      });
     }
   }
 

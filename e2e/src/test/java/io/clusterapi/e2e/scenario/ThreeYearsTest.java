@@ -128,22 +128,21 @@ class ThreeYearsTest {
   @Test
   void itsCertificatesAreRenewedItsSnapshotsExpireAndNothingGrows() throws Throwable {
     try (SimulatedRun simulation = new SimulatedRun("ThreeYears", Settings.seed())) {
-      simulation.inside(
-          () -> {
-            stack =
-                Stack.start(
-                    simulation.folder(),
-                    List.of("aws"),
-                    Map.of(),
-                    options -> options.withServiceSettings(SMALL_JOURNAL));
-            declare();
-            for (int week = 0; week < WEEKS; week++) {
-              live(week);
-            }
-            judge();
-            outliveTheFirstCa();
-            return null;
-          });
+      simulation.inside(() -> {
+        stack =
+            Stack.start(
+                simulation.folder(),
+                List.of("aws"),
+                Map.of(),
+                options -> options.withServiceSettings(SMALL_JOURNAL));
+        declare();
+        for (int week = 0; week < WEEKS; week++) {
+          live(week);
+        }
+        judge();
+        outliveTheFirstCa();
+        return null;
+      });
     }
   }
 
@@ -197,9 +196,8 @@ class ThreeYearsTest {
 
   private Optional<String> newestReadySince(Instant time) {
     return stack.api().list(OPERATIONS, "EtcdSnapshot", NAMESPACE, "").items().stream()
-        .filter(
-            snapshot ->
-                !instant(snapshot.at("/metadata/creationTimestamp")).plusSeconds(1).isBefore(time))
+        .filter(snapshot ->
+            !instant(snapshot.at("/metadata/creationTimestamp")).plusSeconds(1).isBefore(time))
         .filter(ThreeYearsTest::isReady)
         .map(ThreeYearsTest::name)
         .findFirst();
@@ -297,13 +295,12 @@ class ThreeYearsTest {
     Pattern embedded = Pattern.compile("certificate(?:-authority)?-data: (\\S+)");
     Awaitility.await("a kubeconfig that outlasts " + limit)
         .atMost(Settings.patience())
-        .untilAsserted(
-            () ->
-                assertThat(embedded.matcher(Files.readString(stack.local().kubeconfig())).results())
-                    .map(found -> Base64.getDecoder().decode(found.group(1)))
-                    .map(pem -> Pem.certificate(new String(pem, StandardCharsets.UTF_8)))
-                    .hasSize(2)
-                    .allMatch(found -> found.getNotAfter().toInstant().isAfter(limit)));
+        .untilAsserted(() ->
+            assertThat(embedded.matcher(Files.readString(stack.local().kubeconfig())).results())
+                .map(found -> Base64.getDecoder().decode(found.group(1)))
+                .map(pem -> Pem.certificate(new String(pem, StandardCharsets.UTF_8)))
+                .hasSize(2)
+                .allMatch(found -> found.getNotAfter().toInstant().isAfter(limit)));
     stack.reconnect();
   }
 
@@ -372,10 +369,9 @@ class ThreeYearsTest {
     return object
         .at("/status/conditions")
         .valueStream()
-        .anyMatch(
-            condition ->
-                condition.path("type").asText().equals("Ready")
-                    && condition.path("status").asText().equals("True"));
+        .anyMatch(condition ->
+            condition.path("type").asText().equals("Ready")
+                && condition.path("status").asText().equals("True"));
   }
 
   private static String name(JsonNode object) {

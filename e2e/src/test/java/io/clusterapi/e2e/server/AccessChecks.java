@@ -97,9 +97,9 @@ final class AccessChecks {
             .formatted(host);
     admin.run(
         """
-  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=company -keyout company-ca.key -out company-ca.crt
-  sudo install -m 640 company-ca.crt /etc/capi
-  """);
+        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=company -keyout company-ca.key -out company-ca.crt
+        sudo install -m 640 company-ca.crt /etc/capi
+        """);
     issueCertificate("first", "other." + DataCenter.DOMAIN);
     assertThat(admin.fail(install)).contains("is for other.", host, "Nothing was changed");
     issueCertificate("first", host);
@@ -141,10 +141,8 @@ final class AccessChecks {
     assertThat(client.fail("kubectl get configmap of-reader")).contains("NotFound");
 
     CompletableFuture<Login.Result> following =
-        Background.supply(
-            () ->
-                client.attempt(
-                    "timeout 60 kcat -C -u -q -F reader.conf -t " + STATES + " > followed"));
+        Background.supply(() ->
+            client.attempt("timeout 60 kcat -C -u -q -F reader.conf -t " + STATES + " > followed"));
     client.eventually("test -s followed");
     admin.run("sudo capi topic-user revoke billing");
     assertThat(following.join().output()).contains("authorization failed");
@@ -215,10 +213,10 @@ final class AccessChecks {
                 .guest()
                 .run(
                     """
-  exec 3<>/dev/tcp/%s/%s
-  printf '\\0\\0\\0\\x13\\0\\x03\\0\\0user\\0capi\\0\\0' >&3
-  timeout 10 head -c 22 <&3 | tail -c 13
-  """
+                    exec 3<>/dev/tcp/%s/%s
+                    printf '\\0\\0\\0\\x13\\0\\x03\\0\\0user\\0capi\\0\\0' >&3
+                    timeout 10 head -c 22 <&3 | tail -c 13
+                    """
                         .formatted(address, port)))
         .isEqualTo("SCRAM-SHA-256");
   }
@@ -236,9 +234,9 @@ final class AccessChecks {
             .guest()
             .attempt(
                 """
-  curl -sk -m 5 -X %s -o /dev/null -w '%%{http_code} ' \\
-    '{http,https}://%s:%s/{q/metrics,q/health,q/info,q/targets,api/v1/secrets,internal/v1/namespaces,ledger,faults}'
-  """
+                curl -sk -m 5 -X %s -o /dev/null -w '%%{http_code} ' \\
+                  '{http,https}://%s:%s/{q/metrics,q/health,q/info,q/targets,api/v1/secrets,internal/v1/namespaces,ledger,faults}'
+                """
                     .formatted(method, address, port))
             .output();
     assertThat(codes.split(" ")).as("the status codes of port %s", port).hasSize(16);
@@ -265,10 +263,10 @@ final class AccessChecks {
   private void issueCertificate(String commonName, String name) {
     admin.run(
         """
-  openssl genrsa -traditional -out tls.key 2048
-  openssl req -x509 -key tls.key -CA company-ca.crt -CAkey company-ca.key -subj /CN=%s -addext subjectAltName=DNS:%s -addext basicConstraints=CA:FALSE -out tls.crt
-  sudo install -m 640 tls.crt tls.key /etc/capi
-  """
+        openssl genrsa -traditional -out tls.key 2048
+        openssl req -x509 -key tls.key -CA company-ca.crt -CAkey company-ca.key -subj /CN=%s -addext subjectAltName=DNS:%s -addext basicConstraints=CA:FALSE -out tls.crt
+        sudo install -m 640 tls.crt tls.key /etc/capi
+        """
             .formatted(commonName, name));
   }
 

@@ -120,10 +120,9 @@ final class CompanyServers implements AutoCloseable {
   /** The Machine of each instance that was ever created, or of each that exists. */
   List<String> instances(boolean live) {
     return LedgerReader.read(cloud.port(Component.SIMULATOR), live).stream()
-        .filter(
-            entry ->
-                entry.path("type").asText().equals("instance")
-                    && entry.path("action").asText().equals("create"))
+        .filter(entry ->
+            entry.path("type").asText().equals("instance")
+                && entry.path("action").asText().equals("create"))
         .map(entry -> entry.path("name").asText())
         .toList();
   }

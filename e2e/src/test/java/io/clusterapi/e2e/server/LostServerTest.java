@@ -80,7 +80,8 @@ class LostServerTest {
             cd ~admin; touch restore.log
             %s > restore.log 2>&1 &
             until grep -q 'Copying the objects' restore.log; do kill -0 $! || { cat restore.log; exit 1; }; sleep 0.1; done
-            kill -KILL $!"""
+            kill -KILL $!\
+            """
                 .formatted(complete.replace("sudo ", "")));
     String ready = "curl -skf https://%s/q/health/ready".formatted(server.hostName());
     site.client().fail(ready);
@@ -120,7 +121,8 @@ class LostServerTest {
         """
         openssl rand -hex 24 > static.token
         echo $(cat static.token),late,late,capi:admins >> /var/lib/capi/secrets/api-tokens.csv
-        cp /var/lib/capi/pki/ca.crt ca.crt""");
+        cp /var/lib/capi/pki/ca.crt ca.crt\
+        """);
     for (String file : List.of("capi.kubeconfig", "account.token", "static.token", "ca.crt")) {
       site.client().write(file, root.read(file));
     }
@@ -143,7 +145,8 @@ class LostServerTest {
         """
         newest=$(ls /var/backups/capi/*/*.sha256 | tail -1)
         [[ $(basename $newest) > $(cat ready) ]]
-        cp ${newest%%.sha256} %s/plane.capi"""
+        cp ${newest%%.sha256} %s/plane.capi\
+        """
             .formatted(site.shared()));
   }
 

@@ -67,11 +67,10 @@ record BackupDrill(Stack stack) {
     replica
         .read(stack.local().options().state())
         .flatMap(ProcessRecord::running)
-        .ifPresent(
-            process -> {
-              process.destroyForcibly();
-              process.onExit().join();
-            });
+        .ifPresent(process -> {
+          process.destroyForcibly();
+          process.onExit().join();
+        });
   }
 
   List<String> machines() {

@@ -104,10 +104,9 @@ class FleetSafetyTest {
       assertThat(status.path("clusters").asInt(-1)).isEqualTo(clusters);
       assertThat(status.path("conditions"))
           .as("%s blocks no GitOps tool", kind)
-          .anyMatch(
-              condition ->
-                  condition.path("type").asText().equals("Ready")
-                      && condition.path("status").asText().equals("True"));
+          .anyMatch(condition ->
+              condition.path("type").asText().equals("Ready")
+                  && condition.path("status").asText().equals("True"));
     }
   }
 

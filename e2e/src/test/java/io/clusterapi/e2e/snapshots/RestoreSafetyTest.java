@@ -96,10 +96,9 @@ class RestoreSafetyTest {
           () -> cluster.controlPlaneMachines().toString().contains("InstanceTerminated"));
       await()
           .atMost(Duration.ofSeconds(3))
-          .untilAsserted(
-              () ->
-                  assertThat(availability(cluster))
-                      .contains("The hosts of all control-plane Machines are gone"));
+          .untilAsserted(() ->
+              assertThat(availability(cluster))
+                  .contains("The hosts of all control-plane Machines are gone"));
       // While the API server answers, another management plane may have replaced the hosts.
       cluster.await(
           "the next step",
@@ -107,12 +106,10 @@ class RestoreSafetyTest {
       await()
           .atMost(Duration.ofMinutes(2))
           .pollInterval(Duration.ofSeconds(5))
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          Commands.clusterctl(
-                              stack.local().kubeconfig(), 3, "describe cluster lost"))
-                      .contains("clusterctl snapshot restore lost -n default"));
+          .untilAsserted(() ->
+              assertThat(
+                      Commands.clusterctl(stack.local().kubeconfig(), 3, "describe cluster lost"))
+                  .contains("clusterctl snapshot restore lost -n default"));
     }
 
     // The restore waits for so long that the pauses of the link to the cluster have grown.
@@ -124,10 +121,9 @@ class RestoreSafetyTest {
     await()
         .pollDelay(Duration.ofSeconds(90))
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(
-            () ->
-                assertThat(newestRestore(cluster).path("status").toString())
-                    .contains("Booting", "template lost-control-plane, because it does not exist"));
+        .untilAsserted(() ->
+            assertThat(newestRestore(cluster).path("status").toString())
+                .contains("Booting", "template lost-control-plane, because it does not exist"));
     putTemplate("other", "");
     ObjectNode patch = Mapper.json().createObjectNode();
     patch.withObject("/spec/machineTemplate/spec/infrastructureRef").put("name", "other");

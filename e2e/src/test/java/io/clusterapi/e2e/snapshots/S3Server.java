@@ -109,23 +109,23 @@ public final class S3Server implements AutoCloseable {
   /** A SnapshotStore with its Secrets {@code NAME-s3} and {@code NAME-keys}. */
   public String storeManifest(String namespace, String name) {
     return """
-        apiVersion: v1
-        kind: Secret
-        metadata: {namespace: %1$s, name: %2$s-s3}
-        stringData: {accessKeyID: %3$s, secretAccessKey: "%4$s"}
-        ---
-        apiVersion: v1
-        kind: Secret
-        metadata: {namespace: %1$s, name: %2$s-keys}
-        stringData: {keys: "%5$s"}
-        ---
-        apiVersion: operations.clusterapi.io/v1alpha1
-        kind: SnapshotStore
-        metadata: {namespace: %1$s, name: %2$s}
-        spec:
-          s3: {endpoint: "%6$s", bucket: %7$s, pathStyle: true, secretName: %2$s-s3}
-          encryption: {secretName: %2$s-keys}
-        """
+    apiVersion: v1
+    kind: Secret
+    metadata: {namespace: %1$s, name: %2$s-s3}
+    stringData: {accessKeyID: %3$s, secretAccessKey: "%4$s"}
+    ---
+    apiVersion: v1
+    kind: Secret
+    metadata: {namespace: %1$s, name: %2$s-keys}
+    stringData: {keys: "%5$s"}
+    ---
+    apiVersion: operations.clusterapi.io/v1alpha1
+    kind: SnapshotStore
+    metadata: {namespace: %1$s, name: %2$s}
+    spec:
+      s3: {endpoint: "%6$s", bucket: %7$s, pathStyle: true, secretName: %2$s-s3}
+      encryption: {secretName: %2$s-keys}
+    """
         .formatted(namespace, name, USER, accessKey, encryptionKey, endpoint, BUCKET);
   }
 

@@ -295,10 +295,8 @@ class SnapshotsTest {
     // Times have whole seconds, and the second snapshot must be the newer.
     await()
         .atMost(Settings.patience())
-        .until(
-            () ->
-                Instant.now()
-                    .isAfter(Instant.parse(first.path("takenAt").asText()).plusSeconds(1)));
+        .until(() ->
+            Instant.now().isAfter(Instant.parse(first.path("takenAt").asText()).plusSeconds(1)));
     ann.patch(
         CONTROL_PLANE, "KubeadmControlPlane", "shop-control-plane", "spec: {version: v1.35.4}");
     shop.await(

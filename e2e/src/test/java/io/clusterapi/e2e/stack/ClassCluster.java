@@ -108,18 +108,15 @@ public record ClassCluster(Stack stack, TestCluster cluster) {
     Map<String, String> versions = new TreeMap<>();
     Kinds.all().stream()
         .filter(kind -> kind.namespaced())
-        .filter(
-            kind ->
-                Component.simulatedStack()
-                    .contains(Component.named(kind.owner().service()).orElseThrow()))
-        .forEach(
-            kind ->
-                all(kind.kind())
-                    .forEach(
-                        one ->
-                            versions.put(
-                                kind.kind() + "/" + one.at("/metadata/name").asText(),
-                                one.at("/metadata/resourceVersion").asText())));
+        .filter(kind ->
+            Component.simulatedStack()
+                .contains(Component.named(kind.owner().service()).orElseThrow()))
+        .forEach(kind ->
+            all(kind.kind())
+                .forEach(one ->
+                    versions.put(
+                        kind.kind() + "/" + one.at("/metadata/name").asText(),
+                        one.at("/metadata/resourceVersion").asText())));
     return versions;
   }
 

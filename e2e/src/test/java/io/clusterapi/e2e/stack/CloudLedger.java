@@ -90,25 +90,23 @@ public final class CloudLedger {
   /** As {@link #live()}, with everything that the simulator records. */
   List<LedgerEntry> liveEntries() {
     return LedgerReader.read(port, true).stream()
-        .map(
-            entry ->
-                new LedgerEntry(
-                    entry.path("tick").asLong(),
-                    null,
-                    entry.path("cloud").asText(),
-                    "",
-                    "",
-                    entry.path("type").asText(),
-                    entry.path("id").asText(),
-                    entry.path("name").asText(),
-                    entry
-                        .path("tags")
-                        .propertyStream()
-                        .collect(
-                            Collectors.toMap(Map.Entry::getKey, tag -> tag.getValue().asText())),
-                    entry.path("token").asText(),
-                    LedgerEntry.CREATE,
-                    Map.of()))
+        .map(entry ->
+            new LedgerEntry(
+                entry.path("tick").asLong(),
+                null,
+                entry.path("cloud").asText(),
+                "",
+                "",
+                entry.path("type").asText(),
+                entry.path("id").asText(),
+                entry.path("name").asText(),
+                entry
+                    .path("tags")
+                    .propertyStream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, tag -> tag.getValue().asText())),
+                entry.path("token").asText(),
+                LedgerEntry.CREATE,
+                Map.of()))
         .toList();
   }
 

@@ -135,9 +135,8 @@ final class DeclaredStateInvariant {
         group.isManagedControlPlane()
             ? Stream.of(running.path("managedControlPlane"))
             : group.machines().stream()
-                .map(
-                    machine ->
-                        running.path("kubelets").path(machine.at("/status/nodeRef/name").asText()));
+                .map(machine ->
+                    running.path("kubelets").path(machine.at("/status/nodeRef/name").asText()));
     return versions.filter(JsonNode::isTextual).map(JsonNode::asText).toList();
   }
 

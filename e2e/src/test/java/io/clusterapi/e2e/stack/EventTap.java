@@ -79,18 +79,16 @@ public final class EventTap implements AutoCloseable {
       return; // the broker is away, which some tests want; asked again with the next poll
     }
     List<TopicPartition> fresh = new ArrayList<>();
-    topics.forEach(
-        (topic, partitions) -> {
-          if (topic.startsWith("capi.") && !topic.equals(Topics.SCHEMAS)) {
-            partitions.forEach(
-                partition -> {
-                  TopicPartition one = new TopicPartition(topic, partition.partition());
-                  if (known.add(one)) {
-                    fresh.add(one);
-                  }
-                });
+    topics.forEach((topic, partitions) -> {
+      if (topic.startsWith("capi.") && !topic.equals(Topics.SCHEMAS)) {
+        partitions.forEach(partition -> {
+          TopicPartition one = new TopicPartition(topic, partition.partition());
+          if (known.add(one)) {
+            fresh.add(one);
           }
         });
+      }
+    });
     if (!fresh.isEmpty()) {
       consumer.assign(known);
       consumer.seekToBeginning(fresh);

@@ -59,11 +59,10 @@ public record GatheredBundle(Map<String, String> files) {
   /** Which files hold which secret. */
   public List<String> find(Leaks leaks) {
     List<String> found = new ArrayList<>();
-    files.forEach(
-        (name, text) ->
-            leaks
-                .finds(text.getBytes(StandardCharsets.UTF_8))
-                .forEach(secret -> found.add(secret + " in " + name)));
+    files.forEach((name, text) ->
+        leaks
+            .finds(text.getBytes(StandardCharsets.UTF_8))
+            .forEach(secret -> found.add(secret + " in " + name)));
     return found;
   }
 }

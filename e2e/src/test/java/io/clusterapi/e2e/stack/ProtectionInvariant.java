@@ -61,12 +61,11 @@ final class ProtectionInvariant {
   static void checkAll() {
     List<String> violations = new ArrayList<>();
     Map.copyOf(ofSimulation())
-        .forEach(
-            (port, invariant) -> {
-              if (invariant.sawProtection) {
-                violations.addAll(invariant.findViolations(readLedger(port)));
-              }
-            });
+        .forEach((port, invariant) -> {
+          if (invariant.sawProtection) {
+            violations.addAll(invariant.findViolations(readLedger(port)));
+          }
+        });
     if (!violations.isEmpty()) {
       throw new AssertionError(String.join("\n", violations));
     }
@@ -151,10 +150,9 @@ final class ProtectionInvariant {
         (entry.path("detail").has("release")
                 ? judgeRelease(entry, time)
                 : judgeResource(entry, created.getOrDefault(type + id, Instant.MIN), time))
-            .map(
-                cluster ->
-                    "At %s, the protected %s lost %s %s (%s) without a replaced Machine, an edit or a permission"
-                        .formatted(time, cluster, type, id, entry.path("name").asText()))
+            .map(cluster ->
+                "At %s, the protected %s lost %s %s (%s) without a replaced Machine, an edit or a permission"
+                    .formatted(time, cluster, type, id, entry.path("name").asText()))
             .ifPresent(violations::add);
       }
       checkedTick = Math.max(checkedTick, tick);
@@ -165,35 +163,32 @@ final class ProtectionInvariant {
   /** Returns the protected Cluster, if nothing explains its loss. */
   private Optional<ObjectHistory> judgeResource(JsonNode entry, Instant created, Instant time) {
     return findOwner(entry, time)
-        .flatMap(
-            owner ->
-                findProtected(owner.cluster(), time)
-                    .filter(cluster -> cluster.namespace().equals(owner.namespace()))
-                    .filter(cluster -> !isPermitted(owner, cluster, time))
-                    .filter(_ -> !isEdited(owner, created, time))
-                    .findFirst());
+        .flatMap(owner ->
+            findProtected(owner.cluster(), time)
+                .filter(cluster -> cluster.namespace().equals(owner.namespace()))
+                .filter(cluster -> !isPermitted(owner, cluster, time))
+                .filter(_ -> !isEdited(owner, created, time))
+                .findFirst());
   }
 
   /** The Machine of an instance, or else the object whose UID is in a tag. */
   private Optional<ObjectHistory> findOwner(JsonNode entry, Instant time) {
     String suffix = "/" + entry.path("id").asText().toLowerCase(Locale.ROOT).replaceFirst("^/", "");
     return byUid.values().stream()
-        .filter(
-            object ->
-                object
-                    .at(time)
-                    .filter(State::exists)
-                    .filter(state -> state.instance().toLowerCase(Locale.ROOT).endsWith(suffix))
-                    .isPresent())
+        .filter(object ->
+            object
+                .at(time)
+                .filter(State::exists)
+                .filter(state -> state.instance().toLowerCase(Locale.ROOT).endsWith(suffix))
+                .isPresent())
         .findFirst()
-        .or(
-            () ->
-                entry
-                    .path("tags")
-                    .propertyStream()
-                    .filter(tag -> tag.getKey().endsWith("owner-uid"))
-                    .flatMap(tag -> Stream.ofNullable(byUid.get(tag.getValue().asText())))
-                    .findFirst());
+        .or(() ->
+            entry
+                .path("tags")
+                .propertyStream()
+                .filter(tag -> tag.getKey().endsWith("owner-uid"))
+                .flatMap(tag -> Stream.ofNullable(byUid.get(tag.getValue().asText())))
+                .findFirst());
   }
 
   private Stream<ObjectHistory> findProtected(String name, Instant time) {
@@ -247,13 +242,10 @@ final class ProtectionInvariant {
             Stream.of(owner),
             listOwners(owner, time)
                 .filter(pool -> pool.kind().equals("MachinePool"))
-                .flatMap(
-                    pool ->
-                        byUid.values().stream()
-                            .filter(
-                                other ->
-                                    other.equals(pool)
-                                        || listOwners(other, time).anyMatch(pool::equals))))
+                .flatMap(pool ->
+                    byUid.values().stream()
+                        .filter(other ->
+                            other.equals(pool) || listOwners(other, time).anyMatch(pool::equals))))
         .anyMatch(object -> object.wasEdited(created, time));
   }
 
@@ -283,10 +275,9 @@ final class ProtectionInvariant {
         !proxies.isEmpty()
             && (!installed
                 || proxies.stream()
-                    .anyMatch(
-                        proxy ->
-                            proxy.at(time).orElseThrow().allowed()
-                                || isUpgrade(proxy, proxies, release, time)));
+                    .anyMatch(proxy ->
+                        proxy.at(time).orElseThrow().allowed()
+                            || isUpgrade(proxy, proxies, release, time)));
     return explained ? Optional.empty() : findProtected(cluster, time).findFirst();
   }
 
@@ -296,10 +287,9 @@ final class ProtectionInvariant {
     State now = proxy.at(time).orElseThrow();
     List<State> earlier =
         all.stream()
-            .flatMap(
-                other ->
-                    other.until(time).stream()
-                        .filter(state -> !other.equals(proxy) || state.edits() < now.edits()))
+            .flatMap(other ->
+                other.until(time).stream()
+                    .filter(state -> !other.equals(proxy) || state.edits() < now.edits()))
             .filter(state -> state.release().equals(release) && state.deployed())
             .toList();
     return !now.deleting()

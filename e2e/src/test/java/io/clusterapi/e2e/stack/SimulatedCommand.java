@@ -26,11 +26,10 @@ final class SimulatedCommand extends Process {
 
   SimulatedCommand(String name, ToIntFunction<PrintWriter> command) {
     process = Simulation.current().scheduler().newProcess(name, Map.of());
-    process.whenEnded(
-        () -> {
-          output.add(END);
-          ended.countDown();
-        });
+    process.whenEnded(() -> {
+      output.add(END);
+      ended.countDown();
+    });
     OutputStream out =
         new OutputStream() {
           @Override

@@ -48,13 +48,12 @@ public final class StoredWhole {
       } else {
         wanted
             .properties()
-            .forEach(
-                field ->
-                    compare(
-                        path + "." + field.getKey(),
-                        field.getValue(),
-                        found.path(field.getKey()),
-                        paths));
+            .forEach(field ->
+                compare(
+                    path + "." + field.getKey(),
+                    field.getValue(),
+                    found.path(field.getKey()),
+                    paths));
       }
     } else if (!wanted.isNull() && !wanted.asText().isEmpty() && !wanted.equals(found)) {
       paths.add("%s: wanted %s, found %s".formatted(path, wanted, found));

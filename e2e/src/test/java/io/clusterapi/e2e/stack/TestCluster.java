@@ -241,13 +241,12 @@ public final class TestCluster {
         .at("/status/lifecycle/milestones")
         .valueStream()
         .filter(one -> one.has("toVersion"))
-        .map(
-            one ->
-                String.join(
-                    " ",
-                    one.path("reason").asText(),
-                    one.path("fromVersion").asText(),
-                    one.path("toVersion").asText()))
+        .map(one ->
+            String.join(
+                " ",
+                one.path("reason").asText(),
+                one.path("fromVersion").asText(),
+                one.path("toVersion").asText()))
         .toList();
   }
 }

@@ -44,9 +44,8 @@ public final class TestUpdater {
     Supplier<List<String>> marks =
         () ->
             api.list(TestCluster.CORE, "Cluster", namespace).items().stream()
-                .map(
-                    cluster ->
-                        cluster.at("/metadata/annotations").path(InPlaceMarks.UPDATER).asText())
+                .map(cluster ->
+                    cluster.at("/metadata/annotations").path(InPlaceMarks.UPDATER).asText())
                 .toList();
     List<String> before = marks.get();
     api.apply(config(name, extension, namespace));
@@ -120,24 +119,22 @@ spec:
     return (request, answer) ->
         request
             .path("desired")
-            .forEachEntry(
-                (object, desired) -> {
-                  ArrayNode patch = answer.arrayNode();
-                  Stream.of(fields)
-                      .map(field -> spec + field)
-                      .filter(path -> !desired.at(path).isMissingNode())
-                      .forEach(
-                          path ->
-                              patch
-                                  .addObject()
-                                  .put("op", "add")
-                                  .put("path", path)
-                                  .set("value", desired.at(path)));
-                  answer
-                      .<ObjectNode>setAll(further)
-                      .putObject(object + "Patch")
-                      .put("patchType", "JSONPatch")
-                      .put("patch", Mapper.toBytes(patch));
-                });
+            .forEachEntry((object, desired) -> {
+              ArrayNode patch = answer.arrayNode();
+              Stream.of(fields)
+                  .map(field -> spec + field)
+                  .filter(path -> !desired.at(path).isMissingNode())
+                  .forEach(path ->
+                      patch
+                          .addObject()
+                          .put("op", "add")
+                          .put("path", path)
+                          .set("value", desired.at(path)));
+              answer
+                  .<ObjectNode>setAll(further)
+                  .putObject(object + "Patch")
+                  .put("patchType", "JSONPatch")
+                  .put("patch", Mapper.toBytes(patch));
+            });
   }
 }

@@ -74,10 +74,9 @@ class FixingStepsTest {
     Bundle bundle = begin("new", "demo", followed).builtIn(1, 0);
     bundle.objects().stream()
         .flatMap(object -> object.findValues("nodeRegistration").stream())
-        .forEach(
-            node ->
-                node.withArrayProperty("kubeletExtraArgs")
-                    .add(yaml("{name: node-labels, value: simulator.clusterapi.io/strict=true}")));
+        .forEach(node ->
+            node.withArrayProperty("kubeletExtraArgs")
+                .add(yaml("{name: node-labels, value: simulator.clusterapi.io/strict=true}")));
     find(bundle, "Cluster")
         .withObject("/spec/infrastructureRef")
         .put("kind", "GCPCluster")

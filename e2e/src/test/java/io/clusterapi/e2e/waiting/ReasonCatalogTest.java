@@ -55,11 +55,10 @@ class ReasonCatalogTest {
   @Test
   void aProvidersFailureThatNeedsARepairIsAFaultAndAWaitIsNone() {
     assertThat(ReasonCatalog.entries())
-        .filteredOn(
-            entry ->
-                entry.fault()
-                    ? Set.of(Need.Time, Need.Release).contains(entry.cause().need())
-                    : entry.cause().isFailureOfProvider() && entry.cause().need() == Need.Repair)
+        .filteredOn(entry ->
+            entry.fault()
+                ? Set.of(Need.Time, Need.Release).contains(entry.cause().need())
+                : entry.cause().isFailureOfProvider() && entry.cause().need() == Need.Repair)
         .isEmpty();
   }
 }

@@ -230,11 +230,10 @@ class WaitingTest {
     await()
         .atMost(NEXT_LOOK)
         .pollInterval(SOON)
-        .untilAsserted(
-            () ->
-                assertThat(scrape("capi_clusters{"))
-                    .isNotEmpty()
-                    .allMatch(line -> line.endsWith(" 0.0") || line.contains("Settled")));
+        .untilAsserted(() ->
+            assertThat(scrape("capi_clusters{"))
+                .isNotEmpty()
+                .allMatch(line -> line.endsWith(" 0.0") || line.contains("Settled")));
   }
 
   @Test
@@ -343,11 +342,10 @@ class WaitingTest {
     await()
         .atMost(Duration.ofSeconds(cause.need() == Need.Release || ofGate ? 340 : 40))
         .pollInterval(SOON)
-        .untilAsserted(
-            () ->
-                assertThat(scrape("capi_clusters{"))
-                    .filteredOn(line -> !line.endsWith(" 0.0"))
-                    .anyMatch(line -> line.contains('"' + cause.name() + '"')));
+        .untilAsserted(() ->
+            assertThat(scrape("capi_clusters{"))
+                .filteredOn(line -> !line.endsWith(" 0.0"))
+                .anyMatch(line -> line.contains('"' + cause.name() + '"')));
   }
 
   private static List<String> scrape(String prefix) throws IOException {
@@ -368,13 +366,10 @@ class WaitingTest {
     await()
         .atMost(within)
         .pollInterval(within.dividedBy(40))
-        .untilAsserted(
-            () -> {
-              JsonNode answer = advice.ask();
-              assertThat(answer.path("cause").asText())
-                  .as(answer.toString())
-                  .isEqualTo(cause.name());
-            });
+        .untilAsserted(() -> {
+          JsonNode answer = advice.ask();
+          assertThat(answer.path("cause").asText()).as(answer.toString()).isEqualTo(cause.name());
+        });
     return advice.ask();
   }
 
@@ -464,14 +459,13 @@ class WaitingTest {
   }
 
   private static void merge(ObjectNode target, JsonNode fields) {
-    fields.forEachEntry(
-        (name, value) -> {
-          if (value.isObject()) {
-            merge(target.withObjectProperty(name), value);
-          } else {
-            target.set(name, value);
-          }
-        });
+    fields.forEachEntry((name, value) -> {
+      if (value.isObject()) {
+        merge(target.withObjectProperty(name), value);
+      } else {
+        target.set(name, value);
+      }
+    });
   }
 
   private static ObjectNode yaml(String text) {

@@ -162,7 +162,8 @@ final class WordFlow {
       for (AbstractInsnNode origin : values.get(i).insns) {
         if (origin instanceof InvokeDynamicInsnNode lambda) {
           findBody(lambda)
-              .ifPresent(body -> pass(body.at(Type.getArgumentCount(lambda.desc)), values.getFirst()));
+              .ifPresent(
+                  body -> pass(body.at(Type.getArgumentCount(lambda.desc)), values.getFirst()));
         }
       }
     }
@@ -210,12 +211,10 @@ final class WordFlow {
   /** The method in its class and in the supertypes, the nearest first. */
   private Stream<Slot> findDeclarations(Slot method) {
     return lineage(method.owner())
-        .filter(
-            type ->
-                type.methods.stream()
-                    .anyMatch(
-                        one ->
-                            one.name.equals(method.name()) && one.desc.equals(method.descriptor())))
+        .filter(type ->
+            type.methods.stream()
+                .anyMatch(
+                    one -> one.name.equals(method.name()) && one.desc.equals(method.descriptor())))
         .map(type -> new Slot(type.name, method.name(), method.descriptor(), Slot.RESULT));
   }
 

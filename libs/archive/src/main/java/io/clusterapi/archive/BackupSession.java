@@ -120,18 +120,16 @@ public final class BackupSession implements AutoCloseable {
 
   private void add(List<MoveEntry> listed) {
     readAll(listed, "Cluster")
-        .forEach(
-            cluster ->
-                BackupSource.missingProvider(plane.isMissing(), cluster).ifPresent(problems::add));
+        .forEach(cluster ->
+            BackupSource.missingProvider(plane.isMissing(), cluster).ifPresent(problems::add));
     readAll(listed, "Namespace")
-        .forEach(
-            item -> {
-              declared.put(item.entry().name(), declare(item));
-              // Nothing could be restored into a namespace that is being deleted.
-              if (!item.content().path("metadata").has("deletionTimestamp")) {
-                add(item.entry());
-              }
-            });
+        .forEach(item -> {
+          declared.put(item.entry().name(), declare(item));
+          // Nothing could be restored into a namespace that is being deleted.
+          if (!item.content().path("metadata").has("deletionTimestamp")) {
+            add(item.entry());
+          }
+        });
     listed.stream().filter(entry -> !entry.isObject("Namespace")).forEach(this::add);
   }
 
@@ -152,9 +150,8 @@ public final class BackupSession implements AutoCloseable {
     ObjectNode namespace = ArchiveIndex.namespace(stored.entry().name(), stored.content());
     stored.content().at("/metadata/annotations").properties().stream()
         .filter(note -> !note.getKey().startsWith("used-by.capi.clusterapi.io/"))
-        .forEach(
-            note ->
-                namespace.withObject("/metadata/annotations").set(note.getKey(), note.getValue()));
+        .forEach(note ->
+            namespace.withObject("/metadata/annotations").set(note.getKey(), note.getValue()));
     return namespace;
   }
 

@@ -41,10 +41,9 @@ public record BackupSource(
     return Kinds.findByArgument(kind)
         .map(Kind::owner)
         .filter(isMissing)
-        .map(
-            owner ->
-                ("%s has spec.infrastructureRef.kind %s.\nThe source management plane does not run"
-                        + " %s: start it there.\nA cluster of a foreign provider cannot be moved.")
-                    .formatted(cluster.entry().key(), kind, owner.service()));
+        .map(owner ->
+            ("%s has spec.infrastructureRef.kind %s.\nThe source management plane does not run"
+                    + " %s: start it there.\nA cluster of a foreign provider cannot be moved.")
+                .formatted(cluster.entry().key(), kind, owner.service()));
   }
 }

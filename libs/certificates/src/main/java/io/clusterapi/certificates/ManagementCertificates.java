@@ -70,28 +70,27 @@ public record ManagementCertificates(Path directory) {
   public void ensure(List<String> externalHosts, Instant now) throws IOException {
     List<String> hosts = Stream.concat(HOSTS.stream(), externalHosts.stream()).distinct().toList();
     PrivateFiles.createDirectory(directory);
-    withLock(
-        () -> {
-          if (!Files.exists(caKey()) || !Files.exists(caCertificate())) {
-            CertificateAuthority created = CertificateAuthority.create(CA_NAME, now);
-            Files.deleteIfExists(caCertificate());
-            PrivateFiles.write(caKey(), created.keyPem());
-            PrivateFiles.write(caCertificate(), created.certificatePem());
-          }
-          CertificateAuthority ca = renewCa(now);
-          if (!isUsable(ca, gatewayCertificate(), gatewayKey(), hosts)) {
-            Files.deleteIfExists(gatewayCertificate());
-            write(
-                ca.issue("CN=gateway", Use.SERVER, hosts, VALIDITY, now),
-                gatewayCertificate(),
-                gatewayKey());
-          }
-          if (!isUsable(ca, adminCertificate(), adminKey(), List.of())) {
-            Files.deleteIfExists(adminCertificate());
-            issueAdmin(ca, now);
-          }
-          renewIssued(ca, now);
-        });
+    withLock(() -> {
+      if (!Files.exists(caKey()) || !Files.exists(caCertificate())) {
+        CertificateAuthority created = CertificateAuthority.create(CA_NAME, now);
+        Files.deleteIfExists(caCertificate());
+        PrivateFiles.write(caKey(), created.keyPem());
+        PrivateFiles.write(caCertificate(), created.certificatePem());
+      }
+      CertificateAuthority ca = renewCa(now);
+      if (!isUsable(ca, gatewayCertificate(), gatewayKey(), hosts)) {
+        Files.deleteIfExists(gatewayCertificate());
+        write(
+            ca.issue("CN=gateway", Use.SERVER, hosts, VALIDITY, now),
+            gatewayCertificate(),
+            gatewayKey());
+      }
+      if (!isUsable(ca, adminCertificate(), adminKey(), List.of())) {
+        Files.deleteIfExists(adminCertificate());
+        issueAdmin(ca, now);
+      }
+      renewIssued(ca, now);
+    });
   }
 
   /**
@@ -99,14 +98,13 @@ public record ManagementCertificates(Path directory) {
    * lock out all clients, and leaves the certificates of other CAs alone.
    */
   public void renew(Path kubeconfig, Instant now) throws IOException {
-    withLock(
-        () -> {
-          CertificateAuthority ca = renewCa(now);
-          renewIssued(ca, now);
-          if (Files.exists(kubeconfig)) {
-            updateKubeconfig(kubeconfig, ca);
-          }
-        });
+    withLock(() -> {
+      CertificateAuthority ca = renewCa(now);
+      renewIssued(ca, now);
+      if (Files.exists(kubeconfig)) {
+        updateKubeconfig(kubeconfig, ca);
+      }
+    });
   }
 
   /** Replicas and the launcher share the files. A file lock does not exclude threads of one JVM. */

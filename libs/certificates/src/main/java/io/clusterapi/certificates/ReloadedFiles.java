@@ -106,12 +106,11 @@ public final class ReloadedFiles<T> implements Supplier<T> {
   public static List<HealthIndicator.Trouble> troubles(
       Function<String, Optional<String>> settings) {
     return READERS.entrySet().stream()
-        .filter(
-            reader ->
-                settings
-                    .apply(reader.getKey().key())
-                    .filter(file -> Path.of(file).equals(reader.getKey().file()))
-                    .isPresent())
+        .filter(reader ->
+            settings
+                .apply(reader.getKey().key())
+                .filter(file -> Path.of(file).equals(reader.getKey().file()))
+                .isPresent())
         .flatMap(reader -> reader.getValue().trouble().stream())
         .sorted(Comparator.comparing(HealthIndicator.Trouble::job))
         .toList();
@@ -120,13 +119,12 @@ public final class ReloadedFiles<T> implements Supplier<T> {
   private Optional<HealthIndicator.Trouble> trouble() {
     reloadIfChanged();
     return Optional.ofNullable(unusable)
-        .map(
-            why ->
-                new HealthIndicator.Trouble(
-                    key,
-                    ("The service still uses the file's previous content, because %s."
-                            + " Fix the file before the service restarts.")
-                        .formatted(why.plainWords())));
+        .map(why ->
+            new HealthIndicator.Trouble(
+                key,
+                ("The service still uses the file's previous content, because %s."
+                        + " Fix the file before the service restarts.")
+                    .formatted(why.plainWords())));
   }
 
   @Override

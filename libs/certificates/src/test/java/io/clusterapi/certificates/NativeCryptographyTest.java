@@ -110,12 +110,10 @@ class NativeCryptographyTest {
       Security.removeProvider(first.getName());
     }
     assertThat(plain)
-        .allSatisfy(
-            (peers, outcome) ->
-                assertThat(outcome)
-                    .as(peers)
-                    .contains(
-                        peers.matches(".*server (RSA_PSS|ED448).*") ? "private key" : "AES_256"));
+        .allSatisfy((peers, outcome) ->
+            assertThat(outcome)
+                .as(peers)
+                .contains(peers.matches(".*server (RSA_PSS|ED448).*") ? "private key" : "AES_256"));
   }
 
   /** The library is unpacked into the temporary directory, and loaded from there. */

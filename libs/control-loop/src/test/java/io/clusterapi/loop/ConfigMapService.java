@@ -112,12 +112,11 @@ public class ConfigMapService implements ServiceDefinition {
                       "outcome",
                       operation
                           .result()
-                          .orElseGet(
-                              () ->
-                                  operation
-                                      .problem()
-                                      .map(OperationState.Problem::reason)
-                                      .orElseThrow()));
+                          .orElseGet(() ->
+                              operation
+                                  .problem()
+                                  .map(OperationState.Problem::reason)
+                                  .orElseThrow()));
                   data.put("attempts", Integer.toString(operation.attempt()));
                   plan.effect(new Effect.Forget(id));
                 }

@@ -41,20 +41,18 @@ public final class SecureServers implements QuarkusTestResourceLifecycleManager 
     kafka =
         EmbeddedKafka.start(
             KafkaSettings.in(folder.resolve("kafka"))
-                .with(
-                    next ->
-                        next.clients(
-                            ClientListener.tls(
-                                server.certificate(), server.key(), authority.certificate()))));
+                .with(next ->
+                    next.clients(
+                        ClientListener.tls(
+                            server.certificate(), server.key(), authority.certificate()))));
     postgres =
         EmbeddedPostgres.start(
             PostgresSettings.in(folder.resolve("postgres"))
-                .with(
-                    next ->
-                        next.durable(false)
-                            .tls(
-                                new DatabaseTls(
-                                    server.certificate(), server.key(), authority.certificate()))));
+                .with(next ->
+                    next.durable(false)
+                        .tls(
+                            new DatabaseTls(
+                                server.certificate(), server.key(), authority.certificate()))));
     Map<String, String> settings = new HashMap<>(EmbeddedStack.secrets());
     settings.put("capi.kafka.bootstrap-servers", kafka.bootstrapServers());
     settings.put("capi.postgres.url", postgres.reactiveUrl() + "?sslmode=verify-full");

@@ -60,13 +60,12 @@ class SecureServiceTest {
     }
 
     await()
-        .until(
-            () ->
-                store
-                    .find(Kinds.of(ConfigMap.class), "default", "made." + cluster)
-                    .await()
-                    .atMost(PATIENCE)
-                    .isPresent());
+        .until(() ->
+            store
+                .find(Kinds.of(ConfigMap.class), "default", "made." + cluster)
+                .await()
+                .atMost(PATIENCE)
+                .isPresent());
     assertThat(
             pool.query("select count(*) from pg_stat_ssl where pid = pg_backend_pid() and ssl")
                 .execute()

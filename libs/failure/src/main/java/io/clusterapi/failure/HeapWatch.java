@@ -134,11 +134,10 @@ public final class HeapWatch implements HealthIndicator, AutoCloseable {
   private void lookAgain(long count, Duration pause) {
     long wait = Math.max(LOOK_AGAIN.toMillis(), PAUSES_BETWEEN_LOOKS * pause.toMillis());
     CompletableFuture.delayedExecutor(wait, TimeUnit.MILLISECONDS, Runnable::run)
-        .execute(
-            () -> {
-              if (fullCollections.get() == count && shortage.needsAnotherLook()) {
-                System.gc();
-              }
-            });
+        .execute(() -> {
+          if (fullCollections.get() == count && shortage.needsAnotherLook()) {
+            System.gc();
+          }
+        });
   }
 }

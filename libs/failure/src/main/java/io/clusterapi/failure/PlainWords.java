@@ -161,12 +161,11 @@ public final class PlainWords {
         .filter(Explained.class::isInstance)
         .map(explained -> ((Explained) explained).plainWords())
         .findFirst()
-        .or(
-            () ->
-                CAUSES.stream()
-                    .filter(cause -> chain.stream().anyMatch(cause::fits))
-                    .map(Cause::words)
-                    .findFirst());
+        .or(() ->
+            CAUSES.stream()
+                .filter(cause -> chain.stream().anyMatch(cause::fits))
+                .map(Cause::words)
+                .findFirst());
   }
 
   /** The {@link #known} cause as an insertion, such as " (no answer in time)"; else empty. */

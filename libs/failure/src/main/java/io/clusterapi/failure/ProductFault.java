@@ -30,11 +30,10 @@ public final class ProductFault {
   /** The cause of a failure that the caller logs with its {@link #id}. */
   public static String cause(Throwable failure) {
     return PlainWords.known(failure)
-        .orElseGet(
-            () ->
-                "this is a bug in the product; report it with the service's log entry for"
-                    + " fault ID "
-                    + id(failure));
+        .orElseGet(() ->
+            "this is a bug in the product; report it with the service's log entry for"
+                + " fault ID "
+                + id(failure));
   }
 
   /**

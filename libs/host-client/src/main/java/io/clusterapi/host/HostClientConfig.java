@@ -36,10 +36,8 @@ public class HostClientConfig {
   Config produce(org.eclipse.microprofile.config.Config config) {
     return of(
         HostSettings.read(config, System.getenv())
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "the Kubernetes client needs capi.host.enabled=true")),
+            .orElseThrow(() ->
+                new IllegalStateException("the Kubernetes client needs capi.host.enabled=true")),
         "capi-" + config.getValue("quarkus.application.name", String.class));
   }
 
@@ -50,7 +48,9 @@ public class HostClientConfig {
     // Kubernetes renews the token in its file.
     Supplier<String> token =
         new ReloadedFiles<>(
-            "capi.host.token-file", List.of(settings.tokenFile()), texts -> texts.getFirst().strip());
+            "capi.host.token-file",
+            List.of(settings.tokenFile()),
+            texts -> texts.getFirst().strip());
     ConfigBuilder builder =
         new ConfigBuilder(Config.empty())
             .withAutoConfigure(false)

@@ -119,12 +119,11 @@ public final class HostWatch {
             .itemStore(this)
             .exceptionHandler((_, failure) -> reportAndGoOn(failure))
             .start()
-            .thenRun(
-                () -> {
-                  if (listed.compareAndSet(false, true)) {
-                    listener.onListed();
-                  }
-                });
+            .thenRun(() -> {
+              if (listed.compareAndSet(false, true)) {
+                listener.onListed();
+              }
+            });
       } catch (RuntimeException failure) {
         reportAndGoOn(failure);
       }

@@ -111,7 +111,8 @@ class HostWatchTest implements HostWatch.Listener {
     next(sockets)
         .writeTextMessage(
             """
-            {"type":"ERROR","object":{"apiVersion":"v1","kind":"Status","code":410}}""");
+            {"type":"ERROR","object":{"apiVersion":"v1","kind":"Status","code":410}}\
+            """);
     assertThat(next(heard)).isEqualTo("no token");
 
     watch.check();
@@ -146,7 +147,8 @@ class HostWatchTest implements HostWatch.Listener {
 
   private static String thing(String name) {
     return """
-        {"apiVersion":"example.org/v1","kind":"Thing","metadata":{"name":"%s","resourceVersion":"1"}}"""
+    {"apiVersion":"example.org/v1","kind":"Thing","metadata":{"name":"%s","resourceVersion":"1"}}\
+    """
         .formatted(name);
   }
 

@@ -50,13 +50,12 @@ public record MirrorSettings(
     List<Topic> topics =
         settings
             .apply(TOPICS)
-            .map(
-                names ->
-                    Arrays.stream(names.split(","))
-                        .map(String::strip)
-                        .distinct()
-                        .map(MirrorSettings::findTopic)
-                        .toList())
+            .map(names ->
+                Arrays.stream(names.split(","))
+                    .map(String::strip)
+                    .distinct()
+                    .map(MirrorSettings::findTopic)
+                    .toList())
             .orElseGet(MirrorSettings::publicTopics);
     return new MirrorSettings(
         registry, username, password, settings.apply(CA_FILE).map(Path::of), topics);
@@ -83,12 +82,10 @@ public record MirrorSettings(
     return publicTopics().stream()
         .filter(topic -> topic.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new WrongSetting(
-                    "%s: %s is not a public topic: choose from %s"
-                        .formatted(
-                            TOPICS, name, publicTopics().stream().map(Topic::name).toList())));
+        .orElseThrow(() ->
+            new WrongSetting(
+                "%s: %s is not a public topic: choose from %s"
+                    .formatted(TOPICS, name, publicTopics().stream().map(Topic::name).toList())));
   }
 
   /** The name of a topic's copy. */

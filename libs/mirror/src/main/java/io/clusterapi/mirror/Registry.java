@@ -101,11 +101,8 @@ final class Registry {
     CompletableFuture<HttpResponse<Void>> call =
         http.sendAsync(
             request.build(),
-            HttpResponse.BodyHandlers.ofByteArrayConsumer(
-                chunk ->
-                    chunk
-                        .filter(_ -> body.size() < MOST_ANSWER_BYTES)
-                        .ifPresent(body::writeBytes)));
+            HttpResponse.BodyHandlers.ofByteArrayConsumer(chunk ->
+                chunk.filter(_ -> body.size() < MOST_ANSWER_BYTES).ifPresent(body::writeBytes)));
     try {
       return readId(
           subject,

@@ -180,11 +180,10 @@ class MirrorTest {
   private List<String> awaitKeys(KafkaConsumer<String, GenericRecord> consumer, int count) {
     await()
         .pollInSameThread()
-        .until(
-            () -> {
-              consumer.poll(Duration.ofMillis(200)).forEach(seen::add);
-              return seen.size() >= count;
-            });
+        .until(() -> {
+          consumer.poll(Duration.ofMillis(200)).forEach(seen::add);
+          return seen.size() >= count;
+        });
     return seen.stream().map(ConsumerRecord::key).toList();
   }
 

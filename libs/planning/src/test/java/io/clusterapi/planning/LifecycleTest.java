@@ -46,11 +46,10 @@ class LifecycleTest {
 
   @Test
   void oneCauseCannotLeadToTwoStates() {
-    assertThatThrownBy(
-            () ->
-                Lifecycle.<Door, Act>declare()
-                    .add(Door.OPEN, Act.PUSH, Door.CLOSED)
-                    .add(Door.OPEN, Act.PUSH, Door.LOCKED))
+    assertThatThrownBy(() ->
+            Lifecycle.<Door, Act>declare()
+                .add(Door.OPEN, Act.PUSH, Door.CLOSED)
+                .add(Door.OPEN, Act.PUSH, Door.LOCKED))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("OPEN --PUSH--> CLOSED");
   }

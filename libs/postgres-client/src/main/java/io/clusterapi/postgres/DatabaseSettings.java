@@ -79,10 +79,9 @@ public record DatabaseSettings(
     TlsMode mode =
         set.apply(PREFIX + "tls.mode")
             .map(name -> TlsMode.of(name, "capi.postgres.tls.mode"))
-            .or(
-                () ->
-                    Optional.ofNullable(inUrl)
-                        .map(name -> TlsMode.of(name, "sslmode of capi.postgres.url")))
+            .or(() ->
+                Optional.ofNullable(inUrl)
+                    .map(name -> TlsMode.of(name, "sslmode of capi.postgres.url")))
             .orElse(ca == null ? TlsMode.PREFER : TlsMode.VERIFY_FULL);
     if (mode == TlsMode.DISABLE && (ca != null || certificate != null)) {
       throw new WrongSetting(
@@ -154,13 +153,12 @@ public record DatabaseSettings(
     all.put("tcp_keepalives_interval", Integer.toString(KEEPALIVE_EVERY));
     all.put("tcp_keepalives_count", Integer.toString(KEEPALIVES));
     all.putAll(session);
-    all.forEach(
-        (name, value) ->
-            sql.append("; set ")
-                .append(identifier(name))
-                .append(" to '")
-                .append(value.replace("'", "''"))
-                .append('\''));
+    all.forEach((name, value) ->
+        sql.append("; set ")
+            .append(identifier(name))
+            .append(" to '")
+            .append(value.replace("'", "''"))
+            .append('\''));
     return sql + "; " + REQUIRE_PRIMARY;
   }
 

@@ -44,7 +44,8 @@ public final class JdbcTls extends WrappedFactory {
         PemFiles.certificates(TextFiles::read, certificate, "capi.postgres.tls.certificate");
     return Tls.keyManagers(
         chain,
-        PemFiles.key(TextFiles::read, key, chain.getFirst().getPublicKey(), "capi.postgres.tls.key"));
+        PemFiles.key(
+            TextFiles::read, key, chain.getFirst().getPublicKey(), "capi.postgres.tls.key"));
   }
 
   /** Null for what the JDK trusts. */

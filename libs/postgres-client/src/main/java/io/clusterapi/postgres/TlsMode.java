@@ -22,16 +22,15 @@ public enum TlsMode {
     return Arrays.stream(values())
         .filter(mode -> mode.text().equals(name.toLowerCase(Locale.ROOT)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new WrongSetting(
-                    "%s is %s; it must be one of %s."
-                        .formatted(
-                            setting,
-                            name,
-                            Arrays.stream(values())
-                                .map(TlsMode::text)
-                                .collect(Collectors.joining(", ")))));
+        .orElseThrow(() ->
+            new WrongSetting(
+                "%s is %s; it must be one of %s."
+                    .formatted(
+                        setting,
+                        name,
+                        Arrays.stream(values())
+                            .map(TlsMode::text)
+                            .collect(Collectors.joining(", ")))));
   }
 
   public String text() {

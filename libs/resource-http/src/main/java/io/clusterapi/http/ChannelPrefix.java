@@ -40,11 +40,10 @@ class ChannelPrefix implements ClientCustomizer<Map<String, Object>>, MessageCon
     config
         .getOptionalValue("topics", String.class)
         .or(() -> config.getOptionalValue("topic", String.class))
-        .ifPresent(
-            topics ->
-                access.follow(
-                    Stream.of(topics.split(",")).map(String::strip).map(prefix::remove).toList(),
-                    String.valueOf(client.get(ConsumerConfig.GROUP_ID_CONFIG))));
+        .ifPresent(topics ->
+            access.follow(
+                Stream.of(topics.split(",")).map(String::strip).map(prefix::remove).toList(),
+                String.valueOf(client.get(ConsumerConfig.GROUP_ID_CONFIG))));
     return PrefixedClients.consumerProperties(client);
   }
 

@@ -24,17 +24,16 @@ public class DiskSpace implements HealthIndicator {
       throw new IllegalArgumentException(
           "capi.disk.min-free-mb is %d; set it to 0 or more".formatted(minFreeMb));
     }
-    this.directory.ifPresent(
-        watched -> {
-          if (!watched.isDirectory()) {
-            throw new IllegalArgumentException(
-                "capi.disk.directory is %s, which is not a directory; create it, or correct the setting"
-                    .formatted(watched));
-          }
-          Gauge.builder("capi.disk.free.bytes", watched::getUsableSpace)
-              .description("Free space on the disk of the local Kafka and PostgreSQL")
-              .register(metrics);
-        });
+    this.directory.ifPresent(watched -> {
+      if (!watched.isDirectory()) {
+        throw new IllegalArgumentException(
+            "capi.disk.directory is %s, which is not a directory; create it, or correct the setting"
+                .formatted(watched));
+      }
+      Gauge.builder("capi.disk.free.bytes", watched::getUsableSpace)
+          .description("Free space on the disk of the local Kafka and PostgreSQL")
+          .register(metrics);
+    });
   }
 
   @Override
@@ -42,11 +41,10 @@ public class DiskSpace implements HealthIndicator {
     return directory
         .map(watched -> watched.getUsableSpace() >> 20)
         .filter(free -> free < minFreeMb)
-        .map(
-            free ->
-                new Trouble(
-                    "disk",
-                    "The disk of the state directory has %d MB free, and capi.disk.min-free-mb is %d. Kafka and PostgreSQL stop when it is full. Free some space, or enlarge the disk."
-                        .formatted(free, minFreeMb)));
+        .map(free ->
+            new Trouble(
+                "disk",
+                "The disk of the state directory has %d MB free, and capi.disk.min-free-mb is %d. Kafka and PostgreSQL stop when it is full. Free some space, or enlarge the disk."
+                    .formatted(free, minFreeMb)));
   }
 }

@@ -36,13 +36,12 @@ public final class InternalToken {
   public static InternalToken read(Optional<String> file) {
     String path =
         file.filter(text -> !text.isBlank())
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "capi.internal.token-file is not set: set it to a file with the token that"
-                            + " all services share (at least "
-                            + SHORTEST
-                            + " characters)"));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "capi.internal.token-file is not set: set it to a file with the token that"
+                        + " all services share (at least "
+                        + SHORTEST
+                        + " characters)"));
     return read("capi.internal.token-file", Path.of(path));
   }
 

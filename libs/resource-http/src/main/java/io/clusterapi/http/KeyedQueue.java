@@ -45,16 +45,15 @@ public final class KeyedQueue<K> {
         Objects.requireNonNullElseGet(
                 lastWrites.put(key, turn), () -> CompletableFuture.<Void>completedFuture(null))
             .thenCompose(_ -> write.get())
-            .whenComplete(
-                (item, failure) -> {
-                  lastWrites.remove(key, turn);
-                  if (failure == null) {
-                    result.complete(item);
-                  } else {
-                    result.completeExceptionally(failure.getCause());
-                  }
-                  turn.complete(null);
-                });
+            .whenComplete((item, failure) -> {
+              lastWrites.remove(key, turn);
+              if (failure == null) {
+                result.complete(item);
+              } else {
+                result.completeExceptionally(failure.getCause());
+              }
+              turn.complete(null);
+            });
     return result;
   }
 }

@@ -34,16 +34,14 @@ public class LogRotation {
       @ConfigProperty(name = "capi.log.rotated-directory") Optional<String> directory) {
     directory
         .map(Path::of)
-        .ifPresent(
-            logs ->
-                vertx.setPeriodic(
-                    PERIOD_MILLIS,
-                    _ ->
-                        vertx.executeBlocking(
-                            () -> {
-                              rotateAll(logs);
-                              return null;
-                            })));
+        .ifPresent(logs ->
+            vertx.setPeriodic(
+                PERIOD_MILLIS,
+                _ ->
+                    vertx.executeBlocking(() -> {
+                      rotateAll(logs);
+                      return null;
+                    })));
   }
 
   static void rotateAll(Path directory) {

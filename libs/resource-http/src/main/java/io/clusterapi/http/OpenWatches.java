@@ -72,15 +72,14 @@ public final class OpenWatches {
               delay.minus(PATIENCE).toMillis(),
               TimeUnit.MILLISECONDS,
               work -> new Thread(work, "capi-end-watches").start())
-          .execute(
-              () -> {
-                first
-                    .get()
-                    .handle((_, _) -> true)
-                    .completeOnTimeout(false, PATIENCE.toMillis() / 2, TimeUnit.MILLISECONDS)
-                    .join();
-                endAll();
-              });
+          .execute(() -> {
+            first
+                .get()
+                .handle((_, _) -> true)
+                .completeOnTimeout(false, PATIENCE.toMillis() / 2, TimeUnit.MILLISECONDS)
+                .join();
+            endAll();
+          });
     }
   }
 

@@ -59,14 +59,13 @@ public class ServiceCertificates implements HealthIndicator {
         "admin",
         path(config, "capi.pki.management-directory").map(pki -> pki.resolve("admin.crt")),
         EARLIEST);
-    expiries.forEach(
-        (name, expiry) ->
-            Gauge.builder(
-                    "capi.plane.certificate.end.timestamp.seconds",
-                    () -> expiry.get().map(end -> (double) end.getEpochSecond()).orElse(Double.NaN))
-                .description("Expiry time of a management plane certificate")
-                .tag("certificate", name)
-                .register(metrics));
+    expiries.forEach((name, expiry) ->
+        Gauge.builder(
+                "capi.plane.certificate.end.timestamp.seconds",
+                () -> expiry.get().map(end -> (double) end.getEpochSecond()).orElse(Double.NaN))
+            .description("Expiry time of a management plane certificate")
+            .tag("certificate", name)
+            .register(metrics));
   }
 
   private static Optional<Path> path(Config config, String key) {

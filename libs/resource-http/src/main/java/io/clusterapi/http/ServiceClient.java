@@ -189,17 +189,14 @@ public class ServiceClient {
   public Uni<List<ObjectNode>> list(Kind kind, String namespace, String labels) {
     String query = "?labelSelector=" + encode(labels);
     return call(new Target(kind, namespace, null), HttpMethod.GET, query, null, 200)
-        .map(
-            reply -> {
-              List<ObjectNode> items = new ArrayList<>();
-              for (JsonNode item : reply.body().path("items")) {
-                items.add(
-                    ((ObjectNode) item)
-                        .put("apiVersion", kind.apiVersion())
-                        .put("kind", kind.kind()));
-              }
-              return items;
-            });
+        .map(reply -> {
+          List<ObjectNode> items = new ArrayList<>();
+          for (JsonNode item : reply.body().path("items")) {
+            items.add(
+                ((ObjectNode) item).put("apiVersion", kind.apiVersion()).put("kind", kind.kind()));
+          }
+          return items;
+        });
   }
 
   /** Creates an object; false when an object of that name exists. */
@@ -298,21 +295,18 @@ public class ServiceClient {
     for (String replica : address.get().split(",", -1)) {
       // Only a request that found no connection goes to the next address.
       sent =
-          sent.recover(
-              failure ->
-                  failure instanceof ConnectException
-                      ? sendTo(replica.strip(), method, path, headers, body)
-                      : Future.failedFuture(failure));
+          sent.recover(failure ->
+              failure instanceof ConnectException
+                  ? sendTo(replica.strip(), method, path, headers, body)
+                  : Future.failedFuture(failure));
     }
     return sent.andThen(call -> contact.note(owner, call.succeeded()))
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    new Failure(
-                        Problem.OwnerAway,
-                        "the service that owns the object does not answer: "
-                            + PlainWords.of(failure),
-                        failure)))
+        .recover(failure ->
+            Future.failedFuture(
+                new Failure(
+                    Problem.OwnerAway,
+                    "the service that owns the object does not answer: " + PlainWords.of(failure),
+                    failure)))
         .map(answer -> new Reply(answer.code(), parse(answer.body())));
   }
 
@@ -399,26 +393,23 @@ public class ServiceClient {
                   null));
     }
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                send(
-                        target.kind().owner(),
-                        method,
-                        target.path(method) + query,
-                        body == null ? Map.of() : Map.of("Content-Type", type),
-                        body == null ? null : Mapper.toBytes(body))
-                    .toCompletionStage())
+        .completionStage(() ->
+            send(
+                    target.kind().owner(),
+                    method,
+                    target.path(method) + query,
+                    body == null ? Map.of() : Map.of("Content-Type", type),
+                    body == null ? null : Mapper.toBytes(body))
+                .toCompletionStage())
         .onFailure(Failure.class)
-        .transform(
-            failure ->
-                new Failure(
-                    failure.problem(), target + ": " + failure.getMessage(), failure.getCause()))
-        .invoke(
-            reply -> {
-              if (Arrays.stream(expected).noneMatch(code -> code == reply.code())) {
-                throw unexpected(target, reply);
-              }
-            });
+        .transform(failure ->
+            new Failure(
+                failure.problem(), target + ": " + failure.getMessage(), failure.getCause()))
+        .invoke(reply -> {
+          if (Arrays.stream(expected).noneMatch(code -> code == reply.code())) {
+            throw unexpected(target, reply);
+          }
+        });
   }
 
   private static Failure unexpected(Target target, Reply reply) {

@@ -57,8 +57,7 @@ class ServiceContact implements Contact {
       return;
     }
     long now = nanos.getAsLong();
-    failing.merge(
-        owner, new Failures(now, now), (before, _) -> new Failures(before.first(), now));
+    failing.merge(owner, new Failures(now, now), (before, _) -> new Failures(before.first(), now));
   }
 
   @Override

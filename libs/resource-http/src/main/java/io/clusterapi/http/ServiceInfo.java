@@ -27,9 +27,8 @@ public final class ServiceInfo {
     Buffer info = Buffer.buffer(Mapper.toBytes(document(artifact, version)));
     router
         .route(HttpMethod.GET, PATH)
-        .handler(
-            context ->
-                context.response().putHeader("Content-Type", "application/json").end(info.copy()));
+        .handler(context ->
+            context.response().putHeader("Content-Type", "application/json").end(info.copy()));
   }
 
   /** The {@code capi.*} settings that have a value in this process, without secrets. */

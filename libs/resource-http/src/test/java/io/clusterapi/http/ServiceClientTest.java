@@ -53,7 +53,8 @@ class ServiceClientTest {
   @Test
   void aNameCannotLeaveItsNamespace() {
     assertThat(get(answering(404, "{}").secret("a", "../../b/secrets/s?x"))).isEmpty();
-    assertThat(requests.getFirst()).contains("/namespaces/a/secrets/..%2F..%2Fb%2Fsecrets%2Fs%3Fx ");
+    assertThat(requests.getFirst())
+        .contains("/namespaces/a/secrets/..%2F..%2Fb%2Fsecrets%2Fs%3Fx ");
   }
 
   @Test
@@ -105,21 +106,20 @@ class ServiceClientTest {
     int port =
         vertx
             .createHttpServer()
-            .requestHandler(
-                request -> {
-                  requests.add(
-                      String.join(
-                          " ",
-                          request.method().name(),
-                          request.uri(),
-                          request.getHeader("Authorization"),
-                          request.getHeader("X-Remote-User")));
-                  if (code == 0) {
-                    request.connection().close();
-                  } else {
-                    request.response().setStatusCode(code).end(body);
-                  }
-                })
+            .requestHandler(request -> {
+              requests.add(
+                  String.join(
+                      " ",
+                      request.method().name(),
+                      request.uri(),
+                      request.getHeader("Authorization"),
+                      request.getHeader("X-Remote-User")));
+              if (code == 0) {
+                request.connection().close();
+              } else {
+                request.response().setStatusCode(code).end(body);
+              }
+            })
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()

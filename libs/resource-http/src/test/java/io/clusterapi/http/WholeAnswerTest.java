@@ -19,9 +19,8 @@ class WholeAnswerTest {
   private final HttpServer server =
       vertx
           .createHttpServer()
-          .requestHandler(
-              request ->
-                  request.body().onSuccess(body -> request.response().setStatusCode(201).end(body)))
+          .requestHandler(request ->
+              request.body().onSuccess(body -> request.response().setStatusCode(201).end(body)))
           .listen(0, "127.0.0.1")
           .toCompletionStage()
           .toCompletableFuture()

@@ -317,11 +317,10 @@ public final class Kinds {
     for (Kind kind : ALL) {
       BY_TYPE.put(kind.type(), kind);
       names(kind)
-          .forEach(
-              name -> {
-                BY_GROUP_AND_NAME.put(kind.group() + "/" + name, kind);
-                BY_NAME.putIfAbsent(name, kind);
-              });
+          .forEach(name -> {
+            BY_GROUP_AND_NAME.put(kind.group() + "/" + name, kind);
+            BY_NAME.putIfAbsent(name, kind);
+          });
     }
   }
 

@@ -100,9 +100,8 @@ public record LeftVersions(SortedSet<String> apiVersions, boolean helm) {
   public boolean displaces(ProviderDescriptor provider) {
     return !apiVersions.isEmpty()
         && provider.kinds().stream()
-            .anyMatch(
-                kind ->
-                    provider.machineKinds().contains(kind.kind()) && contains(kind.apiVersion()));
+            .anyMatch(kind ->
+                provider.machineKinds().contains(kind.kind()) && contains(kind.apiVersion()));
   }
 
   /** Whether the kind belongs to a displaced provider. */

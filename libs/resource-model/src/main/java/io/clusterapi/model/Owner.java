@@ -63,10 +63,9 @@ public final class Owner implements Comparable<Owner> {
     return values().stream()
         .filter(owner -> owner.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown service %s; this build has %s".formatted(name, values())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown service %s; this build has %s".formatted(name, values())));
   }
 
   /** The name in settings, such as {@code machine} or {@code aws}. */

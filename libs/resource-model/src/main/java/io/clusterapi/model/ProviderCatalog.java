@@ -59,11 +59,10 @@ public final class ProviderCatalog {
   public static Optional<String> findPinnedImage(JsonNode template) {
     return ofKind(template.path("kind").asText()).stream()
         .flatMap(provider -> provider.imageFields().stream())
-        .filter(
-            path -> {
-              String image = machineSpec(template).at(path).asText();
-              return !image.isEmpty() && !image.contains(".K8sVersion");
-            })
+        .filter(path -> {
+          String image = machineSpec(template).at(path).asText();
+          return !image.isEmpty() && !image.contains(".K8sVersion");
+        })
         .findFirst();
   }
 

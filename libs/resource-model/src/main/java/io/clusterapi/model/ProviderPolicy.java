@@ -144,11 +144,10 @@ public final class ProviderPolicy {
     }
     return signs.isEmpty()
         || signs.stream()
-            .anyMatch(
-                sign ->
-                    sign.startsWith("!")
-                        ? !isUsed(sign.substring(1), objects)
-                        : objects.stream().anyMatch(object -> shows(object, sign)));
+            .anyMatch(sign ->
+                sign.startsWith("!")
+                    ? !isUsed(sign.substring(1), objects)
+                    : objects.stream().anyMatch(object -> shows(object, sign)));
   }
 
   private static boolean shows(JsonNode object, String sign) {

@@ -54,16 +54,15 @@ public final class UnservedKinds {
     return FAMILIES.stream()
         .filter(family -> family.names().matcher(key).matches())
         .findFirst()
-        .map(
-            family ->
-                "%s belongs to %s, which is not supported: %s"
-                    .formatted(name, family.feature(), family.remedy()));
+        .map(family ->
+            "%s belongs to %s, which is not supported: %s"
+                .formatted(name, family.feature(), family.remedy()));
   }
 
   /** The message about a foreign kind for which bridge-svc has published nothing. */
   public static String explain(String group, String kind) {
     return refusal(group, kind)
-            .map((advice) -> advice + ", or ")
+            .map(advice -> advice + ", or ")
             .orElse("no provider serves " + kind + "; ")
         + "run the kind's provider and bridge-svc in a Kubernetes cluster (the host cluster)";
   }

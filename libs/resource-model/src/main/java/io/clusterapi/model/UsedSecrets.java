@@ -88,12 +88,9 @@ public final class UsedSecrets {
       case "ClusterResourceSet" ->
           spec.path("resources")
               .valueStream()
-              .map(
-                  resource ->
-                      new UsedObject(
-                          resource.path("kind").asText(),
-                          namespace,
-                          resource.path("name").asText()));
+              .map(resource ->
+                  new UsedObject(
+                      resource.path("kind").asText(), namespace, resource.path("name").asText()));
       // The contents of files and the passwords of users, wherever a kind keeps its kubeadm part.
       default ->
           Stream.of("contentFrom", "passwdFrom")

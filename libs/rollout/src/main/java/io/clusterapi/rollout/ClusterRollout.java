@@ -74,21 +74,16 @@ public record ClusterRollout(
    */
   public ClusterRollout inFront() {
     return findLeadingRefresh()
-        .map(
-            due ->
-                new ClusterRollout(
-                    new PendingChange(
-                        due.change(),
-                        due.machines(),
-                        "",
-                        due.reverting(),
-                        PendingChange.Cause.Refresh),
-                    due.waiting(),
-                    List.of(),
-                    !due.open(),
-                    due.closesAt(),
-                    null,
-                    due))
+        .map(due ->
+            new ClusterRollout(
+                new PendingChange(
+                    due.change(), due.machines(), "", due.reverting(), PendingChange.Cause.Refresh),
+                due.waiting(),
+                List.of(),
+                !due.open(),
+                due.closesAt(),
+                null,
+                due))
         .orElse(this);
   }
 

@@ -55,11 +55,10 @@ public record MachineRefresh(
   /** A sentence for conditions and events; empty if nothing is pending. */
   public Optional<String> describe() {
     return Optional.ofNullable(change)
-        .map(
-            id ->
-                waiting == null
-                    ? "Change %s replaces %d Machines %s".formatted(id, machines, cause)
-                    : "Change %s, which replaces %d Machines %s, %s"
-                        .formatted(id, machines, cause, waiting.message()));
+        .map(id ->
+            waiting == null
+                ? "Change %s replaces %d Machines %s".formatted(id, machines, cause)
+                : "Change %s, which replaces %d Machines %s, %s"
+                    .formatted(id, machines, cause, waiting.message()));
   }
 }

@@ -32,16 +32,13 @@ public record RefreshStart(String order, Instant at) {
         ClusterRollout.of(cluster)
             .map(ClusterRollout::refresh)
             .map(MachineRefresh::order)
-            .filter(
-                order ->
-                    order.owners().contains(owner.getKind() + " " + owner.getMetadata().getName()))
-            .map(
-                order ->
-                    of(owner)
-                        .filter(start -> start.order.equals(order.id()))
-                        .orElseGet(
-                            () ->
-                                new RefreshStart(order.id(), now.truncatedTo(ChronoUnit.SECONDS))));
+            .filter(order ->
+                order.owners().contains(owner.getKind() + " " + owner.getMetadata().getName()))
+            .map(order ->
+                of(owner)
+                    .filter(start -> start.order.equals(order.id()))
+                    .orElseGet(
+                        () -> new RefreshStart(order.id(), now.truncatedTo(ChronoUnit.SECONDS))));
     RolloutAnnotations.write(owner, RolloutAnnotations.REFRESH_START, next.orElse(null));
   }
 

@@ -33,11 +33,9 @@ public final class ReleaseForecast {
       List<ObjectNode> nextCharts,
       List<ObjectNode> releases) {
     Map<String, JsonNode> proxies = new TreeMap<>();
-    releases.forEach(
-        release ->
-            proxies.put(
-                release.at("/metadata/labels").path(HelmReleaseProxy.CHART_LABEL).asText(),
-                release));
+    releases.forEach(release ->
+        proxies.put(
+            release.at("/metadata/labels").path(HelmReleaseProxy.CHART_LABEL).asText(), release));
     Map<String, JsonNode> adopting = new TreeMap<>(proxies);
     read(charts)
         .filter(chart -> !chart.acceptsAnyReleaseName())
@@ -52,55 +50,51 @@ public final class ReleaseForecast {
     successors.forEach(successor -> handOverByName(successor, before, after));
     handOver(before, after);
     List<String> effects = new ArrayList<>();
-    before.forEach(
-        (release, chart) -> {
-          HelmChartProxy next = after.get(release);
-          if (isOnce(chart) || (next != null && chartOf(next).equals(chartOf(chart)))) {
-            return;
-          }
-          Predicate<HelmChartProxy> same = other -> nameOf(other).equals(nameOf(chart));
-          ObjectMeta proxy = metadataOf(Optional.ofNullable(proxies.get(nameOf(chart))));
-          Optional<String> hold =
-              UninstallGuard.findHold(
-                      metadataOf(nextCluster),
-                      UninstallGuard.keepsReleases(
-                          read(nextCharts).filter(same).findFirst().orElse(chart)),
-                      proxy)
-                  .or(
-                      () ->
-                          successors.stream()
-                              .filter(_ -> next == null && !UninstallGuard.isAllowed(proxy))
-                              .filter(successor -> replaces(successor, chart))
-                              .findFirst()
-                              .map(
-                                  successor ->
-                                      "HelmChartProxy "
-                                          + nameOf(successor)
-                                          + " is expected to take over the release"));
-          if (hold.isPresent()) {
-            after.values().removeIf(same);
-            after.remove(release);
-            effects.add(
-                "Release %s of HelmChartProxy %s stays installed, because %s."
-                    .formatted(release, nameOf(chart), hold.get()));
-          } else if (next == null) {
-            effects.add(describe("uninstalls", release, chart));
-          } else if (!isOnce(next)) {
-            after.remove(release);
-            effects.add(
-                ("Helm replaces chart %1$s with chart %2$s in release %3$s of HelmChartProxy %4$s,"
-                        + " which deletes the objects of %1$s.")
-                    .formatted(chartOf(chart), chartOf(next), release, nameOf(chart)));
-          }
-        });
-    after.forEach(
-        (release, chart) -> {
-          if (!before.containsKey(release)) {
-            effects.add(describe("installs", release, chart));
-          } else if (!isOnce(chart) && !contentOf(chart).equals(contentOf(before.get(release)))) {
-            effects.add(describe("upgrades", release, chart));
-          }
-        });
+    before.forEach((release, chart) -> {
+      HelmChartProxy next = after.get(release);
+      if (isOnce(chart) || (next != null && chartOf(next).equals(chartOf(chart)))) {
+        return;
+      }
+      Predicate<HelmChartProxy> same = other -> nameOf(other).equals(nameOf(chart));
+      ObjectMeta proxy = metadataOf(Optional.ofNullable(proxies.get(nameOf(chart))));
+      Optional<String> hold =
+          UninstallGuard.findHold(
+                  metadataOf(nextCluster),
+                  UninstallGuard.keepsReleases(
+                      read(nextCharts).filter(same).findFirst().orElse(chart)),
+                  proxy)
+              .or(() ->
+                  successors.stream()
+                      .filter(_ -> next == null && !UninstallGuard.isAllowed(proxy))
+                      .filter(successor -> replaces(successor, chart))
+                      .findFirst()
+                      .map(successor ->
+                          "HelmChartProxy "
+                              + nameOf(successor)
+                              + " is expected to take over the release"));
+      if (hold.isPresent()) {
+        after.values().removeIf(same);
+        after.remove(release);
+        effects.add(
+            "Release %s of HelmChartProxy %s stays installed, because %s."
+                .formatted(release, nameOf(chart), hold.get()));
+      } else if (next == null) {
+        effects.add(describe("uninstalls", release, chart));
+      } else if (!isOnce(next)) {
+        after.remove(release);
+        effects.add(
+            ("Helm replaces chart %1$s with chart %2$s in release %3$s of HelmChartProxy %4$s,"
+                    + " which deletes the objects of %1$s.")
+                .formatted(chartOf(chart), chartOf(next), release, nameOf(chart)));
+      }
+    });
+    after.forEach((release, chart) -> {
+      if (!before.containsKey(release)) {
+        effects.add(describe("installs", release, chart));
+      } else if (!isOnce(chart) && !contentOf(chart).equals(contentOf(before.get(release)))) {
+        effects.add(describe("upgrades", release, chart));
+      }
+    });
     return effects;
   }
 
@@ -123,18 +117,17 @@ public final class ReleaseForecast {
     if (before.values().stream().anyMatch(same)) {
       return;
     }
-    before.forEach(
-        (release, chart) -> {
-          if (replaces(successor, chart)) {
-            after.values().removeIf(same);
-            String namespace = successor.getSpec().namespace;
-            if (successor.acceptsAnyReleaseName()
-                ? namespace.equals(chart.getSpec().namespace)
-                : release.equals(namespace + "/" + successor.releaseName())) {
-              after.putIfAbsent(release, successor);
-            }
-          }
-        });
+    before.forEach((release, chart) -> {
+      if (replaces(successor, chart)) {
+        after.values().removeIf(same);
+        String namespace = successor.getSpec().namespace;
+        if (successor.acceptsAnyReleaseName()
+            ? namespace.equals(chart.getSpec().namespace)
+            : release.equals(namespace + "/" + successor.releaseName())) {
+          after.putIfAbsent(release, successor);
+        }
+      }
+    });
   }
 
   /** Of two charts with the same release, the one that has deployed it keeps it. */
@@ -144,20 +137,18 @@ public final class ReleaseForecast {
       Map<String, JsonNode> adopting,
       Map<String, JsonNode> proxies) {
     Comparator<HelmChartProxy> deployedFirst =
-        Comparator.comparing(
-            chart ->
-                !proxies.containsKey(nameOf(chart))
-                    || !proxies.get(nameOf(chart)).path("status").has("revision"));
+        Comparator.comparing(chart ->
+            !proxies.containsKey(nameOf(chart))
+                || !proxies.get(nameOf(chart)).path("status").has("revision"));
     Map<String, HelmChartProxy> byRelease = new TreeMap<>();
     for (HelmChartProxy chart : read(charts).sorted(deployedFirst).toList()) {
       if (isWanted(chart, cluster)) {
         String namespace = chart.getSpec().namespace;
         String name =
             Optional.ofNullable(adopting.get(nameOf(chart)))
-                .filter(
-                    proxy ->
-                        chart.acceptsAnyReleaseName()
-                            && proxy.at("/spec/namespace").asText().equals(namespace))
+                .filter(proxy ->
+                    chart.acceptsAnyReleaseName()
+                        && proxy.at("/spec/namespace").asText().equals(namespace))
                 .map(proxy -> proxy.at("/spec/releaseName").textValue())
                 .orElse(chart.releaseName());
         byRelease.putIfAbsent(namespace + "/" + name, chart);
@@ -189,9 +180,8 @@ public final class ReleaseForecast {
       HelmChartProxy like, Map<String, HelmChartProxy> side, Map<String, HelmChartProxy> other) {
     List<String> remaining = other.values().stream().map(ReleaseForecast::nameOf).toList();
     return side.keySet().stream()
-        .filter(
-            release ->
-                !other.containsKey(release) && !remaining.contains(nameOf(side.get(release))))
+        .filter(release ->
+            !other.containsKey(release) && !remaining.contains(nameOf(side.get(release))))
         .filter(release -> namespacedChart(side.get(release)).equals(namespacedChart(like)))
         .toList();
   }

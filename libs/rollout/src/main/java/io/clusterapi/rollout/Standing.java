@@ -168,9 +168,8 @@ public record Standing(
   private static int countOutdated(JsonNode cluster) {
     return Stream.of("/status/controlPlane", "/status/workers")
         .map(cluster::at)
-        .mapToInt(
-            part ->
-                Math.max(0, part.path("replicas").asInt() - part.path("upToDateReplicas").asInt()))
+        .mapToInt(part ->
+            Math.max(0, part.path("replicas").asInt() - part.path("upToDateReplicas").asInt()))
         .sum();
   }
 }

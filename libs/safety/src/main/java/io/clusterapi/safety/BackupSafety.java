@@ -52,14 +52,13 @@ public record BackupSafety(
               "The management plane stores no objects yet."
                   + " Scheduled backups begin when the first object is created.";
           case Active ->
-              age.map(
-                      found ->
-                          "The last good backup is %s old%s."
-                              .formatted(
-                                  formatSpan(found),
-                                  fresh
-                                      ? ""
-                                      : ", and the maximum allowed age is " + formatSpan(longest)))
+              age.map(found ->
+                      "The last good backup is %s old%s."
+                          .formatted(
+                              formatSpan(found),
+                              fresh
+                                  ? ""
+                                  : ", and the maximum allowed age is " + formatSpan(longest)))
                   .orElse("There is no good backup yet.");
         };
     List<String> missing = findMissing(status, clusters);

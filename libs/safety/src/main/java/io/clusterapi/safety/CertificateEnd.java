@@ -29,28 +29,26 @@ public record CertificateEnd(
             controlPlane.at("/metadata/annotations").path(CertificateEnds.ANNOTATION).asText())
         .entrySet()
         .stream()
-        .map(
-            end ->
-                new CertificateEnd(
-                    end.getValue(),
-                    ClusterGuards.namespace(controlPlane),
-                    cluster,
-                    "Secret " + cluster + "-" + end.getKey(),
-                    end.getKey()));
+        .map(end ->
+            new CertificateEnd(
+                end.getValue(),
+                ClusterGuards.namespace(controlPlane),
+                cluster,
+                "Secret " + cluster + "-" + end.getKey(),
+                end.getKey()));
   }
 
   /** Empty until the Machine's certificates have been read. */
   public static Stream<CertificateEnd> ofMachine(JsonNode machine) {
     return Stream.of(machine.at("/status/certificatesExpiryDate"))
         .filter(JsonNode::isTextual)
-        .map(
-            end ->
-                new CertificateEnd(
-                    OffsetDateTime.parse(end.asText()).toInstant(),
-                    ClusterGuards.namespace(machine),
-                    clusterOf(machine),
-                    "Machine " + ClusterGuards.name(machine),
-                    ""));
+        .map(end ->
+            new CertificateEnd(
+                OffsetDateTime.parse(end.asText()).toInstant(),
+                ClusterGuards.namespace(machine),
+                clusterOf(machine),
+                "Machine " + ClusterGuards.name(machine),
+                ""));
   }
 
   private static String clusterOf(JsonNode object) {

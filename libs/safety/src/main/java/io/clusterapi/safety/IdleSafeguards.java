@@ -39,14 +39,12 @@ final class IdleSafeguards {
   static Optional<Idle> findUnrestorable(JsonNode store) {
     return Optional.of(condition(store, SnapshotStoreStatus.RESTORABLE))
         .filter(restorable -> restorable.path("status").asText().equals(Conditions.FALSE))
-        .map(
-            restorable ->
-                new Finding(
-                    Verdict.Unsafe,
-                    restorable.path("reason").asText(),
-                    restorable.path("message").asText() + ".",
-                    "kubectl describe snapshotstore %s -n %s"
-                        .formatted(name(store), namespace(store))))
+        .map(restorable ->
+            new Finding(
+                Verdict.Unsafe,
+                restorable.path("reason").asText(),
+                restorable.path("message").asText() + ".",
+                "kubectl describe snapshotstore %s -n %s".formatted(name(store), namespace(store))))
         .map(finding -> new Idle("SnapshotStore", namespace(store), name(store), finding));
   }
 

@@ -127,9 +127,7 @@ public final class SafetySurvey {
     listByCluster(CredentialRotation.class, "", ClusterFacts::addRotation);
     listByCluster(EtcdRestore.class, "", ClusterFacts::addRestore);
     listByCluster(
-        MachineHealthCheck.class,
-        "",
-        (_, check) -> addIfIdle(MachineHealthCheck.class, check));
+        MachineHealthCheck.class, "", (_, check) -> addIfIdle(MachineHealthCheck.class, check));
     listByCluster(Machine.class, Groups.CONTROL_PLANE_LABEL, ClusterFacts::addMachine);
     listByCluster(EtcdSnapshot.class, "", ClusterFacts::addSnapshot);
   }

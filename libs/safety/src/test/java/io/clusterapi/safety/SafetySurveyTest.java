@@ -47,37 +47,37 @@ class SafetySurveyTest {
       quoteCharacter = '`',
       textBlock =
           """
-      EtcdSnapshot/s1 | status: {conditions: [{type: Ready, status: 'False'}]} | Unsafe | NoSnapshot | none 1h yes - - 331d - | clusterctl snapshot take shop -n retail --store main
-      EtcdSnapshot/s1 | status: {clusterUID: earlier} | Unsafe | NoSnapshot | none 1h yes - - 331d - | clusterctl snapshot take shop -n retail --store main
-      EtcdSnapshot/s1 | status: {holdsAlarm: true} | Unsafe | NoSnapshot | none 1h yes - - 331d - | clusterctl snapshot take shop -n retail --store main
-      EtcdSnapshot/s1 | metadata: {deletionTimestamp: now} | Unsafe | NoSnapshot | none 1h yes - - 331d - | clusterctl snapshot take shop -n retail --store main
-      EtcdSnapshot/s1 | status: {takenAt: '2027-01-03T07:00:00Z'} | Unsafe | SnapshotTooOld | 26h overdue yes - - 331d - | clusterctl snapshot take shop -n retail --store main
-      EtcdSnapshot/s1 | status: {takenAt: '2027-01-04T07:30:00Z'} | Unsafe | SnapshotOverdue | 90m overdue yes - - 331d - | clusterctl describe cluster shop -n retail
-      KubeadmControlPlane/cp | status: {conditions: [{type: EtcdSnapshotsCurrent, status: 'False', reason: SnapshotFailed}]} | Warning | SnapshotsFail | 20m failing yes - - 331d - | clusterctl describe cluster shop -n retail
-      KubeadmControlPlane/cp | spec: {kubeadmConfigSpec: {clusterConfiguration: {etcd: {external: {}}}}} | Warning | SnapshotsNotSupported | external - yes - - 331d - | clusterctl describe cluster shop -n retail
-      Cluster/shop | spec: {controlPlaneRef: {kind: TalosControlPlane}} | Warning | SnapshotsNotSupported | external - yes - - - - | clusterctl describe cluster shop -n retail
-      EtcdSnapshotSchedule/hourly | spec: {clusterSelector: {matchLabels: {a: b}}} | Warning | NoSchedule | 20m none yes - - 331d - | clusterctl snapshot schedules -n retail
-      Cluster/shop | metadata: {annotations: {operations.clusterapi.io/deletion-protection: 'false'}} | Warning | NotProtected | 20m 1h no - - 331d - | kubectl annotate cluster shop -n retail --overwrite operations.clusterapi.io/deletion-protection=true
-      Cluster/shop | metadata: {annotations: {operations.clusterapi.io/deletion-protection: 'false'}, labels: {operations.clusterapi.io/deletion-protection: 'true'}} | Unsafe | ProtectionIsALabel | 20m 1h no - - 331d - | kubectl annotate cluster shop -n retail --overwrite operations.clusterapi.io/deletion-protection=true
-      Cluster/shop | metadata: {deletionTimestamp: now} | Warning | Deleting | - - - running - - - | clusterctl describe cluster shop -n retail
-      DeletionRequest/d | {spec: {clusterName: shop, clusterUID: u1}, status: {deleteAt: '2027-01-05T08:00:00Z'}} | Unsafe | DeletionScheduled | 20m 1h yes in 23h - 331d - | clusterctl delete cluster shop -n retail --cancel
-      DeletionRequest/d | {spec: {clusterName: shop, clusterUID: u1}, status: {conditions: [{type: Stalled, status: 'True'}]}} | Warning | DeletionWaits | 20m 1h yes waits - 331d - | clusterctl delete cluster shop -n retail --cancel
-      CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: Trust, conditions: [{type: Ready, status: 'True'}]}} | Warning | RotationRests | 20m 1h yes - trust 331d - | clusterctl rotate cluster shop -n retail --to switch
-      CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: Switch, conditions: [{type: Ready, status: 'True'}]}} | Warning | RotationRests | 20m 1h yes - switch 331d - | clusterctl rotate cluster shop -n retail --to retire
-      CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: SwitchBack}} | Warning | RotationRuns | 20m 1h yes - undo 331d - | clusterctl describe cluster shop -n retail
-      CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: Switch, conditions: [{type: Stalled, status: 'True'}]}} | Unsafe | RotationStalled | 20m 1h yes - switch 331d - | clusterctl describe cluster shop -n retail
-      Machine/m1 | status: {certificatesExpiryDate: '2027-01-24T09:00:00Z'} | Warning | CertificateEnds | 20m 1h yes - - 20d - | clusterctl rollout restart kcp/cp -n retail
-      KubeadmControlPlane/cp | metadata: {annotations: {operations.clusterapi.io/certificate-ends: 'etcd=2027-01-01T00:00:00Z'}} | Unsafe | CertificateEnds | 20m 1h yes - - ended - | clusterctl describe cluster shop -n retail
-      KubeadmControlPlane/cp | metadata: {annotations: {operations.clusterapi.io/certificate-ends: 'etcd=2027-01-24T09:00:00Z'}} | Warning | CertificateEnds | 20m 1h yes - - 20d - | clusterctl rotate cluster shop -n retail --targets EtcdCA
-      Machine/m1 | status: {certificatesExpiryDate: '2027-01-01T00:00:00Z'} | Unsafe | CertificateEnds | 20m 1h yes - - ended - | clusterctl describe cluster shop -n retail
-      Cluster/shop | status: {conditions: [{type: Available, status: 'False'}]} | Safe | NotAvailable | 20m 1h yes - - 331d - | clusterctl describe cluster shop -n retail
-      Machine/m2 | {spec: {clusterName: shop}, status: {nodeRef: {name: m2}}} | Unknown | CertificatesUnknown | 20m 1h yes - - unknown - | clusterctl describe cluster shop -n retail
-      KubeadmControlPlane/cp | spec: {version: v1.34.0} | Unknown | EtcdutlMissing | 20m 1h yes - - 331d - | kubectl edit kubeadmcontrolplane cp -n retail
-      EtcdRestore/r | {spec: {clusterName: shop, clusterUID: u1}, status: {phase: Checking}} | Warning | RestoreRuns | 20m 1h yes - - 331d restore | clusterctl describe cluster shop -n retail
-      EtcdRestore/r | {spec: {clusterName: shop, clusterUID: u1}, status: {phase: Booting}} | Unsafe | RestoreRuns | 20m 1h yes - - 331d restore | clusterctl describe cluster shop -n retail
-      Cluster/shop | spec: {paused: true} | Warning | Paused | 20m 1h yes - - 331d paused | clusterctl describe cluster shop -n retail
-      Cluster/shop | metadata: {annotations: {operations.clusterapi.io/rollout-state: '{"change":{"id":"c"},"waiting":{"reason":"WaitingForWindow","message":"waits"}}'}} | Safe | ChangeHeld | 20m 1h yes - - 331d window | clusterctl describe cluster shop -n retail
-      """)
+          EtcdSnapshot/s1 | status: {conditions: [{type: Ready, status: 'False'}]} | Unsafe | NoSnapshot | none 1h yes - - 331d - | clusterctl snapshot take shop -n retail --store main
+          EtcdSnapshot/s1 | status: {clusterUID: earlier} | Unsafe | NoSnapshot | none 1h yes - - 331d - | clusterctl snapshot take shop -n retail --store main
+          EtcdSnapshot/s1 | status: {holdsAlarm: true} | Unsafe | NoSnapshot | none 1h yes - - 331d - | clusterctl snapshot take shop -n retail --store main
+          EtcdSnapshot/s1 | metadata: {deletionTimestamp: now} | Unsafe | NoSnapshot | none 1h yes - - 331d - | clusterctl snapshot take shop -n retail --store main
+          EtcdSnapshot/s1 | status: {takenAt: '2027-01-03T07:00:00Z'} | Unsafe | SnapshotTooOld | 26h overdue yes - - 331d - | clusterctl snapshot take shop -n retail --store main
+          EtcdSnapshot/s1 | status: {takenAt: '2027-01-04T07:30:00Z'} | Unsafe | SnapshotOverdue | 90m overdue yes - - 331d - | clusterctl describe cluster shop -n retail
+          KubeadmControlPlane/cp | status: {conditions: [{type: EtcdSnapshotsCurrent, status: 'False', reason: SnapshotFailed}]} | Warning | SnapshotsFail | 20m failing yes - - 331d - | clusterctl describe cluster shop -n retail
+          KubeadmControlPlane/cp | spec: {kubeadmConfigSpec: {clusterConfiguration: {etcd: {external: {}}}}} | Warning | SnapshotsNotSupported | external - yes - - 331d - | clusterctl describe cluster shop -n retail
+          Cluster/shop | spec: {controlPlaneRef: {kind: TalosControlPlane}} | Warning | SnapshotsNotSupported | external - yes - - - - | clusterctl describe cluster shop -n retail
+          EtcdSnapshotSchedule/hourly | spec: {clusterSelector: {matchLabels: {a: b}}} | Warning | NoSchedule | 20m none yes - - 331d - | clusterctl snapshot schedules -n retail
+          Cluster/shop | metadata: {annotations: {operations.clusterapi.io/deletion-protection: 'false'}} | Warning | NotProtected | 20m 1h no - - 331d - | kubectl annotate cluster shop -n retail --overwrite operations.clusterapi.io/deletion-protection=true
+          Cluster/shop | metadata: {annotations: {operations.clusterapi.io/deletion-protection: 'false'}, labels: {operations.clusterapi.io/deletion-protection: 'true'}} | Unsafe | ProtectionIsALabel | 20m 1h no - - 331d - | kubectl annotate cluster shop -n retail --overwrite operations.clusterapi.io/deletion-protection=true
+          Cluster/shop | metadata: {deletionTimestamp: now} | Warning | Deleting | - - - running - - - | clusterctl describe cluster shop -n retail
+          DeletionRequest/d | {spec: {clusterName: shop, clusterUID: u1}, status: {deleteAt: '2027-01-05T08:00:00Z'}} | Unsafe | DeletionScheduled | 20m 1h yes in 23h - 331d - | clusterctl delete cluster shop -n retail --cancel
+          DeletionRequest/d | {spec: {clusterName: shop, clusterUID: u1}, status: {conditions: [{type: Stalled, status: 'True'}]}} | Warning | DeletionWaits | 20m 1h yes waits - 331d - | clusterctl delete cluster shop -n retail --cancel
+          CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: Trust, conditions: [{type: Ready, status: 'True'}]}} | Warning | RotationRests | 20m 1h yes - trust 331d - | clusterctl rotate cluster shop -n retail --to switch
+          CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: Switch, conditions: [{type: Ready, status: 'True'}]}} | Warning | RotationRests | 20m 1h yes - switch 331d - | clusterctl rotate cluster shop -n retail --to retire
+          CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: SwitchBack}} | Warning | RotationRuns | 20m 1h yes - undo 331d - | clusterctl describe cluster shop -n retail
+          CredentialRotation/r | {spec: {clusterName: shop}, status: {phase: Switch, conditions: [{type: Stalled, status: 'True'}]}} | Unsafe | RotationStalled | 20m 1h yes - switch 331d - | clusterctl describe cluster shop -n retail
+          Machine/m1 | status: {certificatesExpiryDate: '2027-01-24T09:00:00Z'} | Warning | CertificateEnds | 20m 1h yes - - 20d - | clusterctl rollout restart kcp/cp -n retail
+          KubeadmControlPlane/cp | metadata: {annotations: {operations.clusterapi.io/certificate-ends: 'etcd=2027-01-01T00:00:00Z'}} | Unsafe | CertificateEnds | 20m 1h yes - - ended - | clusterctl describe cluster shop -n retail
+          KubeadmControlPlane/cp | metadata: {annotations: {operations.clusterapi.io/certificate-ends: 'etcd=2027-01-24T09:00:00Z'}} | Warning | CertificateEnds | 20m 1h yes - - 20d - | clusterctl rotate cluster shop -n retail --targets EtcdCA
+          Machine/m1 | status: {certificatesExpiryDate: '2027-01-01T00:00:00Z'} | Unsafe | CertificateEnds | 20m 1h yes - - ended - | clusterctl describe cluster shop -n retail
+          Cluster/shop | status: {conditions: [{type: Available, status: 'False'}]} | Safe | NotAvailable | 20m 1h yes - - 331d - | clusterctl describe cluster shop -n retail
+          Machine/m2 | {spec: {clusterName: shop}, status: {nodeRef: {name: m2}}} | Unknown | CertificatesUnknown | 20m 1h yes - - unknown - | clusterctl describe cluster shop -n retail
+          KubeadmControlPlane/cp | spec: {version: v1.34.0} | Unknown | EtcdutlMissing | 20m 1h yes - - 331d - | kubectl edit kubeadmcontrolplane cp -n retail
+          EtcdRestore/r | {spec: {clusterName: shop, clusterUID: u1}, status: {phase: Checking}} | Warning | RestoreRuns | 20m 1h yes - - 331d restore | clusterctl describe cluster shop -n retail
+          EtcdRestore/r | {spec: {clusterName: shop, clusterUID: u1}, status: {phase: Booting}} | Unsafe | RestoreRuns | 20m 1h yes - - 331d restore | clusterctl describe cluster shop -n retail
+          Cluster/shop | spec: {paused: true} | Warning | Paused | 20m 1h yes - - 331d paused | clusterctl describe cluster shop -n retail
+          Cluster/shop | metadata: {annotations: {operations.clusterapi.io/rollout-state: '{"change":{"id":"c"},"waiting":{"reason":"WaitingForWindow","message":"waits"}}'}} | Safe | ChangeHeld | 20m 1h yes - - 331d window | clusterctl describe cluster shop -n retail
+          """)
   void eachFindingHasItsVerdictAndItsNextCommand(
       String object, String change, Verdict verdict, String reason, String cells, String next) {
     fleet.put(object, change);
@@ -116,7 +116,8 @@ class SafetySurveyTest {
     fleet.remove("EtcdSnapshot/s1");
     fleet.remove("SnapshotStore/main");
 
-    assertThat(row().findings().getFirst().next()).isEqualTo("clusterctl snapshot stores -n retail");
+    assertThat(row().findings().getFirst().next())
+        .isEqualTo("clusterctl snapshot stores -n retail");
   }
 
   @Test

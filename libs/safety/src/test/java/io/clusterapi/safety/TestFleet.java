@@ -72,14 +72,13 @@ final class TestFleet implements SafetySurvey.Pages {
   }
 
   private static void merge(ObjectNode into, JsonNode fields) {
-    fields.forEachEntry(
-        (name, value) -> {
-          if (value.isObject()) {
-            merge(into.withObjectProperty(name), value);
-          } else {
-            into.set(name, value);
-          }
-        });
+    fields.forEachEntry((name, value) -> {
+      if (value.isObject()) {
+        merge(into.withObjectProperty(name), value);
+      } else {
+        into.set(name, value);
+      }
+    });
   }
 
   ObjectNode get(String key) {
@@ -100,12 +99,11 @@ final class TestFleet implements SafetySurvey.Pages {
       throw new SafetySurvey.Unreadable(kind.plural() + " is forbidden");
     }
     ObjectNode page = Mapper.json().createObjectNode();
-    objects.forEach(
-        (key, object) -> {
-          if (key.startsWith(kind.kind() + "/")) {
-            page.withArray("/items").add(object);
-          }
-        });
+    objects.forEach((key, object) -> {
+      if (key.startsWith(kind.kind() + "/")) {
+        page.withArray("/items").add(object);
+      }
+    });
     return page;
   }
 }

@@ -149,10 +149,8 @@ public final class ClassCheck {
       }
     }
     return templates.stream()
-        .anyMatch(
-            template ->
-                selector.kind.equals(template.kind)
-                    && selector.apiVersion.equals(template.apiVersion));
+        .anyMatch(template ->
+            selector.kind.equals(template.kind) && selector.apiVersion.equals(template.apiVersion));
   }
 
   private void checkPatch(Patch patch, String path) {
@@ -182,14 +180,12 @@ public final class ClassCheck {
     try {
       GoTemplate.parse(text)
           .lines()
-          .forEach(
-              (name, line) -> {
-                if (!anyVariable && !variables.contains(name)) {
-                  errors.add(
-                      FieldError.invalid(
-                          path, "." + name, place(patchName, line) + unknownVariable()));
-                }
-              });
+          .forEach((name, line) -> {
+            if (!anyVariable && !variables.contains(name)) {
+              errors.add(
+                  FieldError.invalid(path, "." + name, place(patchName, line) + unknownVariable()));
+            }
+          });
     } catch (TemplateFailure e) {
       errors.add(FieldError.invalid(path, "", place(patchName, e.line()) + e.getMessage()));
     }

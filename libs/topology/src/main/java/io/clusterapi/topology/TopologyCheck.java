@@ -120,11 +120,10 @@ public final class TopologyCheck {
           !annotations.path(Groups.REPLICAS_MANAGED_BY_ANNOTATION).asText("false").equals("false")
               || annotations
                   .propertyStream()
-                  .anyMatch(
-                      annotation ->
-                          annotation
-                              .getKey()
-                              .startsWith("cluster.x-k8s.io/cluster-api-autoscaler-node-group-")));
+                  .anyMatch(annotation ->
+                      annotation
+                          .getKey()
+                          .startsWith("cluster.x-k8s.io/cluster-api-autoscaler-node-group-")));
     }
     return classes;
   }
@@ -287,12 +286,11 @@ public final class TopologyCheck {
                     .formatted(user, entry.path("name").asText())));
       }
     }
-    missing.forEach(
-        name ->
-            errors.add(
-                FieldError.forbidden(
-                    "spec." + kind.path(),
-                    user + " uses the class " + name + ", so the class cannot be removed")));
+    missing.forEach(name ->
+        errors.add(
+            FieldError.forbidden(
+                "spec." + kind.path(),
+                user + " uses the class " + name + ", so the class cannot be removed")));
     return errors;
   }
 }

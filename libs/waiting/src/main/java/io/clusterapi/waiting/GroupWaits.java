@@ -21,11 +21,10 @@ record GroupWaits(Facts facts) {
   Optional<Wait> findLoss() {
     return facts
         .controlPlane()
-        .flatMap(
-            plane ->
-                Reported.unmet(plane, "Available")
-                    .filter(available -> available.has(ConditionCause.Code.ControlPlaneLost))
-                    .map(available -> ofLoss(plane, available)));
+        .flatMap(plane ->
+            Reported.unmet(plane, "Available")
+                .filter(available -> available.has(ConditionCause.Code.ControlPlaneLost))
+                .map(available -> ofLoss(plane, available)));
   }
 
   /** With an etcd outside the Machines, the cause has no subject, and no data is lost. */
@@ -73,11 +72,10 @@ record GroupWaits(Facts facts) {
 
   /** A managed cluster keeps a pool that it needs. */
   Optional<Wait> findDeletedPool() {
-    return first(
-        group ->
-            Optional.of(group)
-                .filter(_ -> Facts.isDeleting(group) && canBeCanceled(group))
-                .map(this::ofDeleted));
+    return first(group ->
+        Optional.of(group)
+            .filter(_ -> Facts.isDeleting(group) && canBeCanceled(group))
+            .map(this::ofDeleted));
   }
 
   private Wait ofDeleted(ObjectNode object) {
@@ -106,13 +104,12 @@ record GroupWaits(Facts facts) {
 
   /** A pool has no Machine that could report its bootstrap data. */
   Optional<Wait> findBlockedPoolData() {
-    return first(
-        group ->
-            Facts.kind(group).equals("MachinePool")
-                    && !Reported.of(group, Reconciling.TYPE).status().equals(Conditions.FALSE)
-                ? MachineWaits.findBlockedData(
-                    group, group.at("/spec/template/spec"), Facts.title(group), facts)
-                : Optional.empty());
+    return first(group ->
+        Facts.kind(group).equals("MachinePool")
+                && !Reported.of(group, Reconciling.TYPE).status().equals(Conditions.FALSE)
+            ? MachineWaits.findBlockedData(
+                group, group.at("/spec/template/spec"), Facts.title(group), facts)
+            : Optional.empty());
   }
 
   /** A problem of the control plane that keeps it from making Machines. */
@@ -122,13 +119,12 @@ record GroupWaits(Facts facts) {
             Cause.CertificatesUnusable,
             "The control plane lacks usable certificates",
             "Restore or correct the Secret of the certificate that is reported as unusable")
-        .or(
-            () ->
-                ofControlPlane(
-                    "MachinesAdopted",
-                    Cause.AdoptionRefused,
-                    "The control plane cannot adopt some Machines",
-                    "Correct or delete the Machines that cannot be adopted"));
+        .or(() ->
+            ofControlPlane(
+                "MachinesAdopted",
+                Cause.AdoptionRefused,
+                "The control plane cannot adopt some Machines",
+                "Correct or delete the Machines that cannot be adopted"));
   }
 
   /** The correction passes every hold, so waiting for a hold's end would only lose time. */
@@ -136,14 +132,13 @@ record GroupWaits(Facts facts) {
     return facts
         .controlPlane()
         .filter(plane -> Reported.of(plane, ROLLING_OUT).reason().equals("RenewalFailed"))
-        .map(
-            plane ->
-                Wait.of(
-                        Cause.RenewalFailed,
-                        "The new Machine needed to renew the control plane's certificates cannot start")
-                    .about(plane)
-                    .because(Reported.of(plane, ROLLING_OUT))
-                    .fix(Fix.CorrectRenewal, facts.editSourceOf(plane)));
+        .map(plane ->
+            Wait.of(
+                    Cause.RenewalFailed,
+                    "The new Machine needed to renew the control plane's certificates cannot start")
+                .about(plane)
+                .because(Reported.of(plane, ROLLING_OUT))
+                .fix(Fix.CorrectRenewal, facts.editSourceOf(plane)));
   }
 
   Optional<Wait> findFailingAddOns() {
@@ -157,17 +152,15 @@ record GroupWaits(Facts facts) {
   private Optional<Wait> ofControlPlane(String type, Cause cause, String text, String advice) {
     return facts
         .controlPlane()
-        .flatMap(
-            plane ->
-                Reported.unmet(plane, type)
-                    .filter(condition -> !condition.message().isEmpty())
-                    .filter(condition -> !condition.has(ConditionCause.Code.GeneratingCertificates))
-                    .map(
-                        condition ->
-                            Wait.of(cause, text)
-                                .about(plane)
-                                .because(condition)
-                                .look(advice, Facts.kubectl("describe", plane))));
+        .flatMap(plane ->
+            Reported.unmet(plane, type)
+                .filter(condition -> !condition.message().isEmpty())
+                .filter(condition -> !condition.has(ConditionCause.Code.GeneratingCertificates))
+                .map(condition ->
+                    Wait.of(cause, text)
+                        .about(plane)
+                        .because(condition)
+                        .look(advice, Facts.kubectl("describe", plane))));
   }
 
   /** A rule of a group itself that keeps its Machines as they are. */
@@ -184,30 +177,25 @@ record GroupWaits(Facts facts) {
     return rolling
         .find(ConditionCause.Code.Downgrade)
         .map(ConditionCause::message)
-        .map(
-            line ->
-                Wait.of(
-                        Cause.Downgrade,
-                        "The control plane cannot be downgraded to an older version")
-                    .detail(line)
-                    .fix(Fix.RestoreVersion, facts.editSourceOf(plane))
-                    .look(
-                        "To roll back to the snapshot taken before the upgrade, review this plan",
-                        facts.clusterctl("upgrade undo") + " --dry-run"))
-        .or(
-            () ->
-                rolling
-                    .find(ConditionCause.Code.SnapshotPending)
-                    .map(ConditionCause::message)
-                    .map(
-                        line ->
-                            Wait.of(
-                                    Cause.SnapshotBeforeUpgrade,
-                                    "The upgrade is waiting for an etcd snapshot")
-                                .detail(line)
-                                .look(
-                                    "If the snapshot fails, fix its SnapshotStore. To see the state of the snapshot and the store",
-                                    facts.clusterctl("snapshot list"))))
+        .map(line ->
+            Wait.of(Cause.Downgrade, "The control plane cannot be downgraded to an older version")
+                .detail(line)
+                .fix(Fix.RestoreVersion, facts.editSourceOf(plane))
+                .look(
+                    "To roll back to the snapshot taken before the upgrade, review this plan",
+                    facts.clusterctl("upgrade undo") + " --dry-run"))
+        .or(() ->
+            rolling
+                .find(ConditionCause.Code.SnapshotPending)
+                .map(ConditionCause::message)
+                .map(line ->
+                    Wait.of(
+                            Cause.SnapshotBeforeUpgrade,
+                            "The upgrade is waiting for an etcd snapshot")
+                        .detail(line)
+                        .look(
+                            "If the snapshot fails, fix its SnapshotStore. To see the state of the snapshot and the store",
+                            facts.clusterctl("snapshot list"))))
         .map(wait -> wait.about(plane).since(rolling.since()));
   }
 
@@ -215,53 +203,49 @@ record GroupWaits(Facts facts) {
     return Optional.of(Reported.of(group, ROLLING_OUT))
         .filter(Reported::isTrue)
         .filter(_ -> group.at("/spec/rollout/strategy/type").asText().equals("OnDelete"))
-        .map(
-            rolling ->
-                Wait.of(
-                        Cause.ReplacedByHand,
-                        Facts.title(group) + " uses the OnDelete rollout strategy")
-                    .about(group)
-                    .because(rolling)
-                    .look(
-                        "Old Machines are replaced only when you delete them. Delete them one at a time. To list the Machines",
-                        "kubectl get machines -n %s -l %s=%s"
-                            .formatted(
-                                Facts.word(Facts.namespace(group)),
-                                Groups.DEPLOYMENT_NAME_LABEL,
-                                Facts.word(Facts.name(group)))));
+        .map(rolling ->
+            Wait.of(
+                    Cause.ReplacedByHand,
+                    Facts.title(group) + " uses the OnDelete rollout strategy")
+                .about(group)
+                .because(rolling)
+                .look(
+                    "Old Machines are replaced only when you delete them. Delete them one at a time. To list the Machines",
+                    "kubectl get machines -n %s -l %s=%s"
+                        .formatted(
+                            Facts.word(Facts.namespace(group)),
+                            Groups.DEPLOYMENT_NAME_LABEL,
+                            Facts.word(Facts.name(group)))));
   }
 
   /** A failure of a group's planner, or of the provider's object behind a pool. */
   Optional<Trouble> findTrouble() {
     return facts.groups().stream()
-        .flatMap(
-            group ->
-                Stream.concat(
-                    Waits.findPlanningFailure(group).stream(),
-                    Facts.kind(group).equals("MachinePool")
-                        ? facts
-                            .follow(group.at("/spec/template/spec/infrastructureRef"))
-                            .flatMap(Trouble::of)
-                            .stream()
-                        : Stream.empty()))
+        .flatMap(group ->
+            Stream.concat(
+                Waits.findPlanningFailure(group).stream(),
+                Facts.kind(group).equals("MachinePool")
+                    ? facts
+                        .follow(group.at("/spec/template/spec/infrastructureRef"))
+                        .flatMap(Trouble::of)
+                        .stream()
+                    : Stream.empty()))
         .min(Trouble.WORST_FIRST);
   }
 
   Optional<Wait> findBlocked() {
-    return first(
-        group ->
-            Stream.of("ScalingUp", "ScalingDown")
-                .map(type -> Reported.of(group, type))
-                .filter(scaling -> scaling.has(ConditionCause.Code.PreflightFailed))
-                .findFirst()
-                .map(
-                    scaling ->
-                        Wait.of(Cause.ScalingBlocked, Facts.title(group) + " cannot scale yet")
-                            .about(group)
-                            .because(scaling)
-                            .look(
-                                "If this persists, fix the cause shown in the object's status",
-                                Facts.kubectl("describe", group))));
+    return first(group ->
+        Stream.of("ScalingUp", "ScalingDown")
+            .map(type -> Reported.of(group, type))
+            .filter(scaling -> scaling.has(ConditionCause.Code.PreflightFailed))
+            .findFirst()
+            .map(scaling ->
+                Wait.of(Cause.ScalingBlocked, Facts.title(group) + " cannot scale yet")
+                    .about(group)
+                    .because(scaling)
+                    .look(
+                        "If this persists, fix the cause shown in the object's status",
+                        Facts.kubectl("describe", group))));
   }
 
   /** Such workers wait for an upgrade that nobody has declared. */
@@ -271,23 +255,19 @@ record GroupWaits(Facts facts) {
             .controlPlane()
             .map(found -> Semver.coerce(found.at("/spec/version").asText()))
             .orElse(null);
-    return first(
-        group ->
-            Optional.ofNullable(Semver.coerce(group.at("/spec/template/spec/version").asText()))
-                .filter(
-                    own ->
-                        plane != null
-                            && own.getMinor() > plane.getMinor()
-                            && Reported.of(group, ROLLING_OUT).isTrue())
-                .map(
-                    _ ->
-                        Wait.of(
-                                Cause.ScalingBlocked,
-                                Facts.title(group)
-                                    + " declares a newer version than the control plane")
-                            .about(group)
-                            .because(Reported.of(group, ROLLING_OUT))
-                            .fix(Fix.LowerVersion, facts.editSourceOf(group))));
+    return first(group ->
+        Optional.ofNullable(Semver.coerce(group.at("/spec/template/spec/version").asText()))
+            .filter(own ->
+                plane != null
+                    && own.getMinor() > plane.getMinor()
+                    && Reported.of(group, ROLLING_OUT).isTrue())
+            .map(_ ->
+                Wait.of(
+                        Cause.ScalingBlocked,
+                        Facts.title(group) + " declares a newer version than the control plane")
+                    .about(group)
+                    .because(Reported.of(group, ROLLING_OUT))
+                    .fix(Fix.LowerVersion, facts.editSourceOf(group))));
   }
 
   /** kubeadm joins only a control plane of its own minor version, so no new Machine is created. */
@@ -298,19 +278,17 @@ record GroupWaits(Facts facts) {
             .filter(plane -> plane.at("/status/version").equals(plane.at("/spec/version")))
             .map(plane -> plane.at("/spec/version").asText())
             .orElse("");
-    return first(
-        group ->
-            Optional.of(Reported.of(group, ROLLING_OUT))
-                .filter(rolling -> rolling.isTrue() && cannotJoin(group, Semver.coerce(running)))
-                .map(
-                    rolling ->
-                        Wait.of(
-                                Cause.ScalingBlocked,
-                                Facts.title(group)
-                                    + " declares a Kubernetes version that is too old for new Machines to join the cluster")
-                            .about(group)
-                            .because(rolling)
-                            .fix(Fix.RaiseVersion, facts.editSourceOf(group), running)));
+    return first(group ->
+        Optional.of(Reported.of(group, ROLLING_OUT))
+            .filter(rolling -> rolling.isTrue() && cannotJoin(group, Semver.coerce(running)))
+            .map(rolling ->
+                Wait.of(
+                        Cause.ScalingBlocked,
+                        Facts.title(group)
+                            + " declares a Kubernetes version that is too old for new Machines to join the cluster")
+                    .about(group)
+                    .because(rolling)
+                    .fix(Fix.RaiseVersion, facts.editSourceOf(group), running)));
   }
 
   /** A topology raises the version by itself. */
@@ -327,24 +305,21 @@ record GroupWaits(Facts facts) {
 
   /** Any reason other than the condition's own name may be a hold, such as one of an extension. */
   Optional<Wait> findActivity() {
-    return first(
-        group ->
-            Stream.of(ROLLING_OUT, "ScalingUp", "ScalingDown")
-                .map(type -> Reported.of(group, type))
-                .filter(Reported::isTrue)
-                .findFirst()
-                .map(
-                    activity ->
-                        (activity.type().equals(ROLLING_OUT)
-                                ? Wait.of(Cause.Replacing, Facts.title(group) + " is rolling out")
-                                : Wait.of(Cause.Scaling, Facts.title(group) + " is scaling"))
-                            .about(group)
-                            .because(activity)
-                            .expecting(
-                                isControlPlane(group) ? Promise.CONTROL_PLANE : Promise.WORKERS)
-                            .unattended(
-                                activity.reason().equals(activity.type()),
-                                Facts.kubectl("describe", group))));
+    return first(group ->
+        Stream.of(ROLLING_OUT, "ScalingUp", "ScalingDown")
+            .map(type -> Reported.of(group, type))
+            .filter(Reported::isTrue)
+            .findFirst()
+            .map(activity ->
+                (activity.type().equals(ROLLING_OUT)
+                        ? Wait.of(Cause.Replacing, Facts.title(group) + " is rolling out")
+                        : Wait.of(Cause.Scaling, Facts.title(group) + " is scaling"))
+                    .about(group)
+                    .because(activity)
+                    .expecting(isControlPlane(group) ? Promise.CONTROL_PLANE : Promise.WORKERS)
+                    .unattended(
+                        activity.reason().equals(activity.type()),
+                        Facts.kubectl("describe", group))));
   }
 
   private boolean isControlPlane(ObjectNode group) {

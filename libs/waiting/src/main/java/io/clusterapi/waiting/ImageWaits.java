@@ -17,10 +17,9 @@ final class ImageWaits {
   static Optional<Wait> find(
       ObjectNode machine, Optional<ObjectNode> host, String who, Facts facts) {
     Optional<String> image =
-        host.flatMap(
-            found ->
-                ProviderCatalog.findPinnedImage(found)
-                    .map(path -> ProviderCatalog.machineSpec(found).at(path).asText()));
+        host.flatMap(found ->
+            ProviderCatalog.findPinnedImage(found)
+                .map(path -> ProviderCatalog.machineSpec(found).at(path).asText()));
     String declared = machine.at("/spec/version").asText();
     Wait wait =
         Wait.of(
@@ -37,11 +36,10 @@ final class ImageWaits {
         .filter(_ -> !declared.isEmpty() && !machine.path("status").has("nodeRef"))
         .map(MINOR_IN_NAME::matcher)
         .filter(name -> name.find() && !declared.startsWith(name.group(1)))
-        .map(
-            _ ->
-                wait.detail(
-                        "The Machine's Node has not joined, and the image name indicates a different minor"
-                            + " version than the Machine's spec.version")
-                    .since(Facts.created(machine)));
+        .map(_ ->
+            wait.detail(
+                    "The Machine's Node has not joined, and the image name indicates a different minor"
+                        + " version than the Machine's spec.version")
+                .since(Facts.created(machine)));
   }
 }

@@ -32,15 +32,13 @@ record LastResorts(Facts facts) {
   private boolean mayEndPartition(Reported probe) {
     return facts.unsettledMachines().stream()
         .filter(machine -> isMember(machine) && isGone(machine))
-        .flatMap(
-            machine ->
-                Stream.of(Fault.TYPE, "InfrastructureReady")
-                    .flatMap(type -> Reported.unmet(machine, type).stream()))
+        .flatMap(machine ->
+            Stream.of(Fault.TYPE, "InfrastructureReady")
+                .flatMap(type -> Reported.unmet(machine, type).stream()))
         .flatMap(loss -> LatestProgress.parse(loss.since()).stream())
-        .anyMatch(
-            seen ->
-                seen.plus(RECONNECTION).isAfter(facts.now())
-                    && probe.beganBefore(seen.minus(SAME_EVENT)));
+        .anyMatch(seen ->
+            seen.plus(RECONNECTION).isAfter(facts.now())
+                && probe.beganBefore(seen.minus(SAME_EVENT)));
   }
 
   /** Offers a command that replaces the data in etcd, but never while the API server may answer. */
@@ -114,9 +112,8 @@ record LastResorts(Facts facts) {
         facts
             .controlPlane()
             .filter(plane -> Facts.kind(plane).equals("KubeadmControlPlane"))
-            .filter(
-                plane ->
-                    !plane.at("/spec/kubeadmConfigSpec/clusterConfiguration/etcd").has("external"))
+            .filter(plane ->
+                !plane.at("/spec/kubeadmConfigSpec/clusterConfiguration/etcd").has("external"))
             .isPresent();
     int members = facts.cluster().at("/status/controlPlane/replicas").asInt();
     return stacked && members > 0 && 2 * gone >= members;

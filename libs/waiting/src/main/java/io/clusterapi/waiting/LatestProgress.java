@@ -153,13 +153,12 @@ final class LatestProgress {
       return List.of();
     }
     return parse(deleting ? Facts.deleted(machine) : Facts.created(machine)).stream()
-        .flatMap(
-            began -> {
-              String from = began.minus(BATCH).toString();
-              String to = began.plus(BATCH).toString();
-              return machines.stream()
-                  .filter(peer -> isBetween(deleting ? peer.deleted : peer.created, from, to));
-            })
+        .flatMap(began -> {
+          String from = began.minus(BATCH).toString();
+          String to = began.plus(BATCH).toString();
+          return machines.stream()
+              .filter(peer -> isBetween(deleting ? peer.deleted : peer.created, from, to));
+        })
         .toList();
   }
 

@@ -52,15 +52,14 @@ final class MachineWaits {
         entries().stream().filter(one -> wanted.test(one.machine, one.answer.need())).toList();
     return passing.stream()
         .min(Comparator.comparing((Entry one) -> one.answer.need()).reversed())
-        .map(
-            first -> {
-              Wait wait = first.answer;
-              long others =
-                  passing.stream().filter(one -> one.answer.cause() == wait.cause()).count() - 1;
-              String who =
-                  Facts.title(first.machine) + (others == 0 ? "" : " (and " + others + " more)");
-              return withDeadline(wait.text(wait.text().replace(WHO, who)), first);
-            });
+        .map(first -> {
+          Wait wait = first.answer;
+          long others =
+              passing.stream().filter(one -> one.answer.cause() == wait.cause()).count() - 1;
+          String who =
+              Facts.title(first.machine) + (others == 0 ? "" : " (and " + others + " more)");
+          return withDeadline(wait.text(wait.text().replace(WHO, who)), first);
+        });
   }
 
   /** A deadline never decides which Machine is named, so it changes no cause. */
@@ -180,11 +179,10 @@ final class MachineWaits {
         .or(() -> failure)
         .or(() -> Pauses.ofObject(machine))
         .or(() -> network.findStarting(machine, WHO))
-        .or(
-            () ->
-                inspect && Reported.of(machine, "BootstrapConfigReady").isUnmet()
-                    ? findBlockedData(machine, machine.path("spec"), WHO, facts)
-                    : Optional.empty())
+        .or(() ->
+            inspect && Reported.of(machine, "BootstrapConfigReady").isUnmet()
+                ? findBlockedData(machine, machine.path("spec"), WHO, facts)
+                : Optional.empty())
         .orElseGet(() -> network.adviseOnJoin(starting(machine, host)));
   }
 
@@ -196,16 +194,15 @@ final class MachineWaits {
     return config
         .flatMap(found -> Reported.unmet(found, Fault.TYPE))
         .filter(fault -> fault.cause() == Cause.BootstrapDataBlocked)
-        .map(
-            fault ->
-                Wait.of(
-                        Cause.BootstrapDataBlocked,
-                        "The bootstrap data of " + who + " cannot be generated")
-                    .about(subject)
-                    .because(fault)
-                    .look(
-                        "Create or correct the object or field that the error refers to. To see the bootstrap configuration",
-                        Facts.kubectl("describe", config.orElseThrow())));
+        .map(fault ->
+            Wait.of(
+                    Cause.BootstrapDataBlocked,
+                    "The bootstrap data of " + who + " cannot be generated")
+                .about(subject)
+                .because(fault)
+                .look(
+                    "Create or correct the object or field that the error refers to. To see the bootstrap configuration",
+                    Facts.kubectl("describe", config.orElseThrow())));
   }
 
   private Optional<Wait> blockedRepair(ObjectNode machine) {
@@ -227,10 +224,9 @@ final class MachineWaits {
                 .filter(limit -> limit.cause() == Cause.RepairBlocked)
                 .findFirst()
                 .map(limit -> wait.detail(check.sentence() + ". " + limit.sentence()));
-    return blocked.map(
-        found ->
-            resorts.offerDeletion(
-                found, machine, "Repair the Machine's instance, or delete the Machine"));
+    return blocked.map(found ->
+        resorts.offerDeletion(
+            found, machine, "Repair the Machine's instance, or delete the Machine"));
   }
 
   private Optional<Wait> broken(ObjectNode machine) {
@@ -258,13 +254,12 @@ final class MachineWaits {
     return Optional.of(fault)
         .filter(Reported::isUnmet)
         .filter(_ -> Trouble.among(machine, Stream.of(fault)).isEmpty())
-        .map(
-            _ ->
-                Wait.of(Cause.ProviderFault, "The provider reports a failure of " + WHO)
-                    .about(machine)
-                    .detail(fault.withReason())
-                    .since(fault.since())
-                    .look("Repair the Machine's instance. To identify the instance", look))
+        .map(_ ->
+            Wait.of(Cause.ProviderFault, "The provider reports a failure of " + WHO)
+                .about(machine)
+                .detail(fault.withReason())
+                .since(fault.since())
+                .look("Repair the Machine's instance. To identify the instance", look))
         .map(wait -> resorts.offerDeletionIfLasting(wait, fault, machine, GIVE_UP));
   }
 
@@ -375,15 +370,14 @@ final class MachineWaits {
         .map(annotation -> annotation.getKey())
         .filter(key -> key.startsWith(stage + "delete.hook.") && !key.endsWith("/kcp-cleanup"))
         .findFirst()
-        .map(
-            hook ->
-                resorts.offerSkipOfHook(
-                    Wait.of(Cause.DeletionHook, "A hook is blocking the deletion of " + WHO)
-                        .look(
-                            "Wait until the hook's owner removes the hook. To see the Machine",
-                            Facts.kubectl("describe", machine)),
-                    machine,
-                    hook))
+        .map(hook ->
+            resorts.offerSkipOfHook(
+                Wait.of(Cause.DeletionHook, "A hook is blocking the deletion of " + WHO)
+                    .look(
+                        "Wait until the hook's owner removes the hook. To see the Machine",
+                        Facts.kubectl("describe", machine)),
+                machine,
+                hook))
         .orElseGet(() -> deleting(machine));
   }
 

@@ -59,22 +59,20 @@ final class NetworkWaits {
       return Optional.empty();
     }
     return facts.own(Groups.ADDONS, "HelmReleaseProxy").stream()
-        .flatMap(
-            release ->
-                Reported.unmet(release, "Ready")
-                    .filter(ready -> !RELEASE_WAITS.contains(ready.reason()))
-                    .map(
-                        ready ->
-                            Wait.of(
-                                    Cause.AddOnsFail,
-                                    "The chart %s cannot be installed, and %s is not ready"
-                                        .formatted(release.at("/spec/chartName").asText(), who))
-                                .about(machine)
-                                .because(ready)
-                                .look(
-                                    "Fix the error that the Helm release reports. To list all charts",
-                                    listReleases()))
-                    .stream())
+        .flatMap(release ->
+            Reported.unmet(release, "Ready")
+                .filter(ready -> !RELEASE_WAITS.contains(ready.reason()))
+                .map(ready ->
+                    Wait.of(
+                            Cause.AddOnsFail,
+                            "The chart %s cannot be installed, and %s is not ready"
+                                .formatted(release.at("/spec/chartName").asText(), who))
+                        .about(machine)
+                        .because(ready)
+                        .look(
+                            "Fix the error that the Helm release reports. To list all charts",
+                            listReleases()))
+                .stream())
         .findFirst();
   }
 

@@ -98,20 +98,16 @@ final class RolloutWaits {
       return Optional.empty();
     }
     return findUnknownGate()
-        .or(
-            () ->
-                gates()
-                    .filter(gate -> !condition(gate).status().equals(gate.getValue()))
-                    .findFirst()
-                    .map(this::closedGate))
-        .or(
-            () ->
-                Reported.unmet(facts.cluster(), Clearance.CONDITION)
-                    .map(
-                        _ ->
-                            unhealthyWorkloads(
-                                policyTitle()
-                                    + " is waiting for the Cluster's WorkloadChecks to pass")));
+        .or(() ->
+            gates()
+                .filter(gate -> !condition(gate).status().equals(gate.getValue()))
+                .findFirst()
+                .map(this::closedGate))
+        .or(() ->
+            Reported.unmet(facts.cluster(), Clearance.CONDITION)
+                .map(_ ->
+                    unhealthyWorkloads(
+                        policyTitle() + " is waiting for the Cluster's WorkloadChecks to pass")));
   }
 
   private Wait unhealthyWorkloads(String summary) {
@@ -141,17 +137,15 @@ final class RolloutWaits {
 
   private Optional<Wait> findUnknownGate() {
     return policy()
-        .flatMap(
-            policy ->
-                Reported.unmet(policy, Rollouts.GATES_KNOWN)
-                    .map(
-                        warning ->
-                            Wait.of(
-                                    Cause.GateUnknown,
-                                    policyTitle() + " has a health gate that cannot pass")
-                                .about(policy)
-                                .because(warning)
-                                .fix(Fix.CorrectGates, Facts.kubectl("edit", policy))));
+        .flatMap(policy ->
+            Reported.unmet(policy, Rollouts.GATES_KNOWN)
+                .map(warning ->
+                    Wait.of(
+                            Cause.GateUnknown,
+                            policyTitle() + " has a health gate that cannot pass")
+                        .about(policy)
+                        .because(warning)
+                        .fix(Fix.CorrectGates, Facts.kubectl("edit", policy))));
   }
 
   private Wait explain(RolloutWait waiting, String held) {
@@ -331,13 +325,11 @@ final class RolloutWaits {
     JsonNode stage = stage("/status/stages");
     return Optional.of(stage)
         .filter(_ -> stage.path("phase").asText().equals("AwaitingApproval"))
-        .map(
-            _ ->
-                approval(held)
-                    .fix(
-                        Fix.Approve,
-                        approve(
-                            " --change " + Facts.word(stage.path("changeToApprove").asText()))));
+        .map(_ ->
+            approval(held)
+                .fix(
+                    Fix.Approve,
+                    approve(" --change " + Facts.word(stage.path("changeToApprove").asText()))));
   }
 
   private Optional<Wait> forecastStage(String held) {

@@ -58,19 +58,17 @@ record StatusWaits(Facts facts) {
     return Stream.of(
             Stream.of(facts.cluster()), facts.infrastructure().stream(), facts.groups().stream())
         .flatMap(objects -> objects)
-        .flatMap(
-            object ->
-                Reported.unmet(object, "Published").stream()
-                    .map(
-                        published ->
-                            Wait.of(
-                                    Cause.NotPublished,
-                                    "The state of "
-                                        + Facts.title(object)
-                                        + " cannot be published to the other services")
-                                .about(object)
-                                .because(published)
-                                .fix(Fix.ShortenField, Facts.kubectl("edit", object))))
+        .flatMap(object ->
+            Reported.unmet(object, "Published").stream()
+                .map(published ->
+                    Wait.of(
+                            Cause.NotPublished,
+                            "The state of "
+                                + Facts.title(object)
+                                + " cannot be published to the other services")
+                        .about(object)
+                        .because(published)
+                        .fix(Fix.ShortenField, Facts.kubectl("edit", object))))
         .findFirst();
   }
 
@@ -80,12 +78,11 @@ record StatusWaits(Facts facts) {
     return Reported.all(cluster)
         .filter(condition -> condition.cause() == Cause.DeclaredValueDiffers)
         .findFirst()
-        .map(
-            difference ->
-                Wait.of(Cause.DeclaredValueDiffers, "An edit of the cluster cannot take effect")
-                    .about(cluster)
-                    .because(difference)
-                    .fix(Fix.RevertField, Facts.kubectl("edit", cluster)));
+        .map(difference ->
+            Wait.of(Cause.DeclaredValueDiffers, "An edit of the cluster cannot take effect")
+                .about(cluster)
+                .because(difference)
+                .fix(Fix.RevertField, Facts.kubectl("edit", cluster)));
   }
 
   Optional<Wait> findUnavailable() {
@@ -156,10 +153,9 @@ record StatusWaits(Facts facts) {
             || GOALS.stream().anyMatch(type -> Reported.of(cluster, type).isUnmet())
             || ACTIVITIES.stream()
                 .map(type -> Reported.of(cluster, type))
-                .anyMatch(
-                    activity ->
-                        activity.reason().equals("RolloutHeld")
-                            || !Set.of("", Conditions.FALSE).contains(activity.status())));
+                .anyMatch(activity ->
+                    activity.reason().equals("RolloutHeld")
+                        || !Set.of("", Conditions.FALSE).contains(activity.status())));
   }
 
   private boolean isTopologyBehind() {
@@ -176,13 +172,12 @@ record StatusWaits(Facts facts) {
     return Stream.concat(Stream.of(facts.cluster()), facts.groups().stream())
         .filter(object -> OWN_KINDS.contains(Facts.kind(object)) && Facts.isUnobserved(object))
         .findFirst()
-        .map(
-            object ->
-                Wait.of(
-                        Cause.Replacing,
-                        Facts.title(object) + " has an edit that its controller has not seen yet")
-                    .about(object)
-                    .expecting(Promise.STATUS)
-                    .unattended(false, Facts.kubectl("describe", object)));
+        .map(object ->
+            Wait.of(
+                    Cause.Replacing,
+                    Facts.title(object) + " has an edit that its controller has not seen yet")
+                .about(object)
+                .expecting(Promise.STATUS)
+                .unattended(false, Facts.kubectl("describe", object)));
   }
 }

@@ -39,15 +39,14 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
     Stream<Reported> ofFields =
         Stream.of(object.path("status"), object.at("/status/deprecated/v1beta1"))
             .filter(status -> !status.path("failureMessage").asText("").isEmpty())
-            .map(
-                status ->
-                    new Reported(
-                        "",
-                        Conditions.FALSE,
-                        status.path("failureReason").asText("Failed"),
-                        "Error",
-                        status.path("failureMessage").asText(),
-                        ""));
+            .map(status ->
+                new Reported(
+                    "",
+                    Conditions.FALSE,
+                    status.path("failureReason").asText("Failed"),
+                    "Error",
+                    status.path("failureMessage").asText(),
+                    ""));
     return Stream.concat(conditions.filter(Reported::isUnmet), ofFields)
         .flatMap(one -> classify(one).map(cause -> new Trouble(cause, object, one)).stream())
         .filter(one -> !Facts.isDeleting(object) || !one.isEnd())
@@ -59,8 +58,7 @@ record Trouble(Cause cause, JsonNode object, Reported condition) {
     String severity = condition.severity();
     if (listed.isFailureOfProvider() && listed != Cause.CloudCallFails) {
       // A provider may delete a part on purpose, such as a bastion that is no longer wanted.
-      return Optional.of(listed)
-          .filter(_ -> listed != Cause.HostGone || !severity.equals("Info"));
+      return Optional.of(listed).filter(_ -> listed != Cause.HostGone || !severity.equals("Info"));
     }
     if (severity.equals("Error")) {
       return Optional.of(Cause.ProviderFault);

@@ -115,22 +115,19 @@ public final class Waits {
     Wait expired = Wait.of(Cause.CertificatesExpired, "Certificates of the cluster have expired");
     return facts
         .controlPlane()
-        .flatMap(
-            plane ->
-                Reported.unmet(plane, CertificateRenewal.CONDITION)
-                    .filter(condition -> condition.cause() == Cause.CertificatesExpired)
-                    .map(condition -> expired.about(plane).because(condition)))
-        .or(
-            () ->
-                Reported.unmet(cluster, "RemoteConnectionProbe")
-                    .filter(probe -> probe.has(ConditionCause.Code.ServerCertificateExpired))
-                    .map(probe -> expired.about(cluster).because(probe)))
-        .map(
-            wait ->
-                wait.look(
-                    "Keep the Machines, which hold the data, and follow \"Recover an expired"
-                        + " cluster\" in docs/guide/certificates.md. To list the expiration dates",
-                    "clusterctl get certificates -n " + Facts.word(Facts.namespace(cluster))));
+        .flatMap(plane ->
+            Reported.unmet(plane, CertificateRenewal.CONDITION)
+                .filter(condition -> condition.cause() == Cause.CertificatesExpired)
+                .map(condition -> expired.about(plane).because(condition)))
+        .or(() ->
+            Reported.unmet(cluster, "RemoteConnectionProbe")
+                .filter(probe -> probe.has(ConditionCause.Code.ServerCertificateExpired))
+                .map(probe -> expired.about(cluster).because(probe)))
+        .map(wait ->
+            wait.look(
+                "Keep the Machines, which hold the data, and follow \"Recover an expired"
+                    + " cluster\" in docs/guide/certificates.md. To list the expiration dates",
+                "clusterctl get certificates -n " + Facts.word(Facts.namespace(cluster))));
   }
 
   private Wait ofDeletion() {
@@ -144,29 +141,27 @@ public final class Waits {
             () -> groups.findTrouble().map(trouble -> trouble.toWait(facts)),
             () -> facts.groups().stream().flatMap(one -> Pauses.ofObject(one).stream()).findFirst(),
             () -> facts.infrastructure().flatMap(Pauses::ofObject))
-        .orElseGet(
-            () ->
-                Wait.of(Cause.Deleting, "The cluster is being deleted")
-                    .about(cluster)
-                    .because(
-                        facts
-                            .infrastructure()
-                            .filter(Facts::isDeleting)
-                            .flatMap(Waits::findStep)
-                            .filter(step -> !step.message().isEmpty())
-                            .orElse(deleting))
-                    .since(Facts.deleted(cluster))
-                    .unattended(deleting.isRoutine(), facts.clusterctl("describe cluster")));
+        .orElseGet(() ->
+            Wait.of(Cause.Deleting, "The cluster is being deleted")
+                .about(cluster)
+                .because(
+                    facts
+                        .infrastructure()
+                        .filter(Facts::isDeleting)
+                        .flatMap(Waits::findStep)
+                        .filter(step -> !step.message().isEmpty())
+                        .orElse(deleting))
+                .since(Facts.deleted(cluster))
+                .unattended(deleting.isRoutine(), facts.clusterctl("describe cluster")));
   }
 
   /** The control plane is down on purpose. Only a failure of the restore's own Machine counts. */
   private Wait ofRestore(ObjectNode restore) {
     return machines
-        .find(
-            (machine, need) ->
-                need == Need.Repair
-                    && MachineWaits.isControlPlane(machine)
-                    && Facts.created(machine).compareTo(Facts.created(restore)) >= 0)
+        .find((machine, need) ->
+            need == Need.Repair
+                && MachineWaits.isControlPlane(machine)
+                && Facts.created(machine).compareTo(Facts.created(restore)) >= 0)
         .filter(wait -> wait.cause() != Cause.NodeLost && wait.cause() != Cause.Unhealthy)
         .orElseGet(() -> orders.ofRestore(restore));
   }
@@ -200,22 +195,19 @@ public final class Waits {
         machines.find(failed.and((one, _) -> one.path("status").has("nodeRef"))).isPresent();
     return machines
         .find(failed)
-        .map(
-            failure ->
-                groups
-                    .findFailedRenewal()
-                    .filter(_ -> !memberFailed && REJECTIONS.contains(failure.cause()))
-                    .map(renewal -> renewal.detail(failure.detail() + ". " + renewal.detail()))
-                    .orElse(failure));
+        .map(failure ->
+            groups
+                .findFailedRenewal()
+                .filter(_ -> !memberFailed && REJECTIONS.contains(failure.cause()))
+                .map(renewal -> renewal.detail(failure.detail() + ". " + renewal.detail()))
+                .orElse(failure));
   }
 
   /** A Machine that stays for its successor is an echo of that successor. */
   private Optional<Wait> findWork() {
     return first(
         () -> machines.find((_, need) -> need != Need.Time),
-        () ->
-            machines.find(
-                (one, _) -> MachineWaits.isControlPlane(one) && !Facts.isDeleting(one)),
+        () -> machines.find((one, _) -> MachineWaits.isControlPlane(one) && !Facts.isDeleting(one)),
         () -> machines.find((machine, _) -> !Facts.isDeleting(machine)),
         () -> machines.find((_, _) -> true));
   }
@@ -286,17 +278,16 @@ public final class Waits {
 
   private Optional<Wait> findTopologyStep() {
     return Reported.unmet(cluster, TOPOLOGY)
-        .map(
-            step ->
-                TOPOLOGY_STEPS.contains(step.reason())
-                    ? Wait.of(
-                            Cause.Replacing,
-                            "The cluster is waiting for the next step of its topology to be applied")
-                        .about(cluster)
-                        .because(step)
-                        .expecting(Promise.TOPOLOGY)
-                        .unattended(true, Facts.kubectl("describe", cluster))
-                    : StatusWaits.unexplained(cluster, Facts.title(cluster), step));
+        .map(step ->
+            TOPOLOGY_STEPS.contains(step.reason())
+                ? Wait.of(
+                        Cause.Replacing,
+                        "The cluster is waiting for the next step of its topology to be applied")
+                    .about(cluster)
+                    .because(step)
+                    .expecting(Promise.TOPOLOGY)
+                    .unattended(true, Facts.kubectl("describe", cluster))
+                : StatusWaits.unexplained(cluster, Facts.title(cluster), step));
   }
 
   private Optional<Wait> findUnserved() {
@@ -375,14 +366,13 @@ public final class Waits {
     Reported initialized = Reported.of(cluster, "ControlPlaneInitialized");
     return Reported.unmet(cluster, "RemoteConnectionProbe")
         .filter(probe -> initialized.isTrue() && probe.since().compareTo(initialized.since()) > 0)
-        .map(
-            probe ->
-                Wait.of(Cause.ApiServerSilent, "The cluster's API server does not answer")
-                    .about(cluster)
-                    .because(probe)
-                    .look(
-                        "Check the control-plane instances, their load balancer and the network",
-                        facts.clusterctl("describe cluster") + " --echo"));
+        .map(probe ->
+            Wait.of(Cause.ApiServerSilent, "The cluster's API server does not answer")
+                .about(cluster)
+                .because(probe)
+                .look(
+                    "Check the control-plane instances, their load balancer and the network",
+                    facts.clusterctl("describe cluster") + " --echo"));
   }
 
   /** A new Cluster has the same reason in other conditions, until machine-svc has reported. */

@@ -60,12 +60,11 @@ public final class WorkloadClients implements AutoCloseable {
                     .setClassPathResolvingEnabled(false));
     AtomicInteger number = new AtomicInteger();
     ExecutorService threads =
-        Executors.newCachedThreadPool(
-            task -> {
-              Thread thread = new Thread(task, "workload-" + number.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newCachedThreadPool(task -> {
+          Thread thread = new Thread(task, "workload-" + number.incrementAndGet());
+          thread.setDaemon(true);
+          return thread;
+        });
     return new WorkloadClients(Vertx.vertx(options), threads, settings, true);
   }
 

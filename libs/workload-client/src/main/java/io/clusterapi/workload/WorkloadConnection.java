@@ -89,17 +89,16 @@ public final class WorkloadConnection implements AutoCloseable {
                 body.appendBuffer(piece);
               }
             })
-        .handle(
-            (_, failure) -> {
-              if (failure == null) {
-                return body.length() > SMALL_BYTES ? Map.of() : readData(body);
-              }
-              WorkloadException known = WorkloadException.of("probe " + cluster(), failure);
-              if (known.problem() != WorkloadException.Problem.NOT_FOUND) {
-                throw known;
-              }
-              return Map.of();
-            });
+        .handle((_, failure) -> {
+          if (failure == null) {
+            return body.length() > SMALL_BYTES ? Map.of() : readData(body);
+          }
+          WorkloadException known = WorkloadException.of("probe " + cluster(), failure);
+          if (known.problem() != WorkloadException.Problem.NOT_FOUND) {
+            throw known;
+          }
+          return Map.of();
+        });
   }
 
   private static Map<String, String> readData(Buffer configMap) {
@@ -130,9 +129,8 @@ public final class WorkloadConnection implements AutoCloseable {
   /** When the controller manager last renewed its Lease, by its own clock. It does not block. */
   public CompletionStage<Instant> readLeaseRenewal() {
     return api.fetch(LEADER_LEASE)
-        .thenApply(
-            lease ->
-                Instant.parse(lease.toJsonObject().getJsonObject("spec").getString("renewTime")));
+        .thenApply(lease ->
+            Instant.parse(lease.toJsonObject().getJsonObject("spec").getString("renewTime")));
   }
 
   public Nodes nodes() {

@@ -47,14 +47,13 @@ class PausedClientTest {
       connection.nodes().list();
       Promise<Void> probed = Promise.promise();
 
-      client.runOnContext(
-          _ -> {
-            CompletionStage<Void> probe = connection.probe();
-            pause();
-            // This timer fires after the probe's deadline.
-            client.setTimer(1, _ -> resumed.complete());
-            Future.fromCompletionStage(probe).onComplete(probed);
-          });
+      client.runOnContext(_ -> {
+        CompletionStage<Void> probe = connection.probe();
+        pause();
+        // This timer fires after the probe's deadline.
+        client.setTimer(1, _ -> resumed.complete());
+        Future.fromCompletionStage(probe).onComplete(probed);
+      });
 
       get(probed.future());
       connection.nodes().list();
@@ -81,16 +80,15 @@ class PausedClientTest {
                 .createHttpServer(
                     new HttpServerOptions().setSsl(true).setUseAlpn(true).setKeyCertOptions(pem))
                 .connectionHandler(_ -> connections.incrementAndGet())
-                .requestHandler(
-                    request -> {
-                      if (request.path().equals("/")) {
-                        resumed.future().onSuccess(_ -> request.response().end());
-                      } else {
-                        request
-                            .response()
-                            .end("{\"apiVersion\":\"v1\",\"kind\":\"NodeList\",\"items\":[]}");
-                      }
-                    })
+                .requestHandler(request -> {
+                  if (request.path().equals("/")) {
+                    resumed.future().onSuccess(_ -> request.response().end());
+                  } else {
+                    request
+                        .response()
+                        .end("{\"apiVersion\":\"v1\",\"kind\":\"NodeList\",\"items\":[]}");
+                  }
+                })
                 .listen(0, "127.0.0.1"))
             .actualPort();
     WorkloadSettings usual = PATIENT;

@@ -254,22 +254,20 @@ class SeveralApiServersTest {
     client.pause();
     upstream
         .connect(port, "127.0.0.10")
-        .onSuccess(
-            server -> {
-              copy(address, server, client);
-              copy(address, client, server);
-              client.resume();
-            });
+        .onSuccess(server -> {
+          copy(address, server, client);
+          copy(address, client, server);
+          client.resume();
+        });
   }
 
   private void copy(String address, NetSocket from, NetSocket to) {
     from.exceptionHandler(_ -> {});
-    from.handler(
-        bytes -> {
-          if (!powerless.contains(address)) {
-            to.write(bytes);
-          }
-        });
+    from.handler(bytes -> {
+      if (!powerless.contains(address)) {
+        to.write(bytes);
+      }
+    });
   }
 
   /** Answers every question of type A with the three addresses, and other types with none. */

@@ -60,13 +60,13 @@ public final class WorkloadApi implements AutoCloseable {
 
   public static String kubeconfig(String server) {
     return """
-        apiVersion: v1
-        kind: Config
-        current-context: c1-admin@c1
-        contexts: [{name: c1-admin@c1, context: {cluster: c1, user: c1-admin}}]
-        clusters: [{name: c1, cluster: {server: "%s", insecure-skip-tls-verify: true}}]
-        users: [{name: c1-admin, user: {token: t}}]
-        """
+    apiVersion: v1
+    kind: Config
+    current-context: c1-admin@c1
+    contexts: [{name: c1-admin@c1, context: {cluster: c1, user: c1-admin}}]
+    clusters: [{name: c1, cluster: {server: "%s", insecure-skip-tls-verify: true}}]
+    users: [{name: c1-admin, user: {token: t}}]
+    """
         .formatted(server);
   }
 

@@ -344,12 +344,11 @@ public final class AsyncApi {
     ObjectNode properties = YAML.createObjectNode();
     descriptions.keySet().stream()
         .sorted()
-        .forEach(
-            name ->
-                properties
-                    .putObject(name)
-                    .put("type", "string")
-                    .put("description", descriptions.get(name)));
+        .forEach(name ->
+            properties
+                .putObject(name)
+                .put("type", "string")
+                .put("description", descriptions.get(name)));
     return properties;
   }
 }

@@ -44,12 +44,11 @@ final class AvroText {
     ObjectNode result = MAPPER.createObjectNode();
     object
         .properties()
-        .forEach(
-            field -> {
-              if (!field.getKey().equals(JAVA_HINT)) {
-                result.set(field.getKey(), plain(field.getValue()));
-              }
-            });
+        .forEach(field -> {
+          if (!field.getKey().equals(JAVA_HINT)) {
+            result.set(field.getKey(), plain(field.getValue()));
+          }
+        });
     return result;
   }
 }

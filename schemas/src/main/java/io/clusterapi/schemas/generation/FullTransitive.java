@@ -57,18 +57,17 @@ public final class FullTransitive {
     }
     result
         .getIncompatibilities()
-        .forEach(
-            found ->
-                problems.add(
-                    ("%s: %s the released %s: %s at %s (%s)."
-                            + " Give each new field a default, do not change existing names or types, and add a new"
-                            + " field instead of changing a field's meaning")
-                        .formatted(
-                            released.getName(),
-                            verdict,
-                            name(released),
-                            found.getType(),
-                            found.getLocation(),
-                            found.getMessage())));
+        .forEach(found ->
+            problems.add(
+                ("%s: %s the released %s: %s at %s (%s)."
+                        + " Give each new field a default, do not change existing names or types, and add a new"
+                        + " field instead of changing a field's meaning")
+                    .formatted(
+                        released.getName(),
+                        verdict,
+                        name(released),
+                        found.getType(),
+                        found.getLocation(),
+                        found.getMessage())));
   }
 }

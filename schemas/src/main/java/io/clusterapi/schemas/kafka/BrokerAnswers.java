@@ -19,15 +19,14 @@ public final class BrokerAnswers {
   public void follow(Consumer<?, ?> consumer) {
     consumer
         .metrics()
-        .forEach(
-            (name, metric) -> {
-              if (name.group().equals("consumer-metrics") && name.name().equals("response-total")) {
-                counts.add(metric);
-              } else if (name.group().equals("consumer-metrics")
-                  && name.name().equals("connection-close-total")) {
-                closes.add(metric);
-              }
-            });
+        .forEach((name, metric) -> {
+          if (name.group().equals("consumer-metrics") && name.name().equals("response-total")) {
+            counts.add(metric);
+          } else if (name.group().equals("consumer-metrics")
+              && name.name().equals("connection-close-total")) {
+            closes.add(metric);
+          }
+        });
   }
 
   /** Whether an answer has come since the last call. */

@@ -61,28 +61,25 @@ public final class ConsumerLag {
     committed.values().forEach(offsets -> topics.addAll(topicsOf(offsets)));
     List<TopicPartition> partitions = new ArrayList<>();
     await(admin.describeTopics(topics).allTopicNames(), deadline)
-        .forEach(
-            (name, topic) ->
-                topic
-                    .partitions()
-                    .forEach(one -> partitions.add(new TopicPartition(name, one.partition()))));
+        .forEach((name, topic) ->
+            topic
+                .partitions()
+                .forEach(one -> partitions.add(new TopicPartition(name, one.partition()))));
     var starts = await(offsets(admin, partitions, OffsetSpec.earliest()), deadline);
     var ends = await(offsets(admin, partitions, OffsetSpec.latest()), deadline);
     Map<String, Map<String, Long>> lag = new TreeMap<>();
-    committed.forEach(
-        (group, offsets) -> {
-          Set<String> own = topicsOf(offsets);
-          for (TopicPartition partition : partitions) {
-            if (own.contains(partition.topic())) {
-              OffsetAndMetadata taken = offsets.get(partition);
-              long from =
-                  Math.max(starts.get(partition).offset(), taken == null ? 0 : taken.offset());
-              long behind = Math.max(0, ends.get(partition).offset() - from);
-              lag.computeIfAbsent(prefix.remove(group), _ -> new TreeMap<>())
-                  .merge(prefix.remove(partition.topic()), behind, Long::sum);
-            }
-          }
-        });
+    committed.forEach((group, offsets) -> {
+      Set<String> own = topicsOf(offsets);
+      for (TopicPartition partition : partitions) {
+        if (own.contains(partition.topic())) {
+          OffsetAndMetadata taken = offsets.get(partition);
+          long from = Math.max(starts.get(partition).offset(), taken == null ? 0 : taken.offset());
+          long behind = Math.max(0, ends.get(partition).offset() - from);
+          lag.computeIfAbsent(prefix.remove(group), _ -> new TreeMap<>())
+              .merge(prefix.remove(partition.topic()), behind, Long::sum);
+        }
+      }
+    });
     return lag;
   }
 

@@ -84,11 +84,10 @@ public final class KafkaConnection {
     }
     if (protocol.get().startsWith("SASL")) {
       authenticate(
-          username.orElseThrow(
-              () ->
-                  new WrongSetting(
-                      "%ssecurity-protocol is %s, which needs a user: set %susername and %spassword-file."
-                          .formatted(PREFIX, protocol.get(), PREFIX, PREFIX))));
+          username.orElseThrow(() ->
+              new WrongSetting(
+                  "%ssecurity-protocol is %s, which needs a user: set %susername and %spassword-file."
+                      .formatted(PREFIX, protocol.get(), PREFIX, PREFIX))));
     }
   }
 
@@ -142,11 +141,10 @@ public final class KafkaConnection {
   private void tokens(String client, String secret) {
     String endpoint =
         get(PREFIX + "oauth.token-endpoint")
-            .orElseThrow(
-                () ->
-                    new WrongSetting(
-                        "%ssasl.mechanism is OAUTHBEARER: set %soauth.token-endpoint to the URL that issues tokens."
-                            .formatted(PREFIX, PREFIX)));
+            .orElseThrow(() ->
+                new WrongSetting(
+                    "%ssasl.mechanism is OAUTHBEARER: set %soauth.token-endpoint to the URL that issues tokens."
+                        .formatted(PREFIX, PREFIX)));
     allow(endpoint);
     properties.put("sasl.oauthbearer.token.endpoint.url", endpoint);
     properties.put("sasl.oauthbearer.client.credentials.client.id", client);
@@ -157,11 +155,10 @@ public final class KafkaConnection {
         MODULES + "oauthbearer.OAuthBearerLoginCallbackHandler");
     String trusted =
         get(PREFIX + "oauth.ca")
-            .map(
-                file -> {
-                  read("oauth.ca", file);
-                  return " ssl.truststore.type=\"PEM\" ssl.truststore.location=" + quoted(file);
-                })
+            .map(file -> {
+              read("oauth.ca", file);
+              return " ssl.truststore.type=\"PEM\" ssl.truststore.location=" + quoted(file);
+            })
             .orElse("");
     properties.put(
         "sasl.jaas.config",
@@ -184,11 +181,10 @@ public final class KafkaConnection {
     }
     return file.map(path -> read("password-file", path))
         .or(() -> password)
-        .orElseThrow(
-            () ->
-                new WrongSetting(
-                    "%susername is set without a password: set %spassword-file."
-                        .formatted(PREFIX, PREFIX)));
+        .orElseThrow(() ->
+            new WrongSetting(
+                "%susername is set without a password: set %spassword-file."
+                    .formatted(PREFIX, PREFIX)));
   }
 
   private Optional<String> get(String key) {

@@ -104,12 +104,11 @@ public final class SchemaTopic {
         PrefixedClients.producer(properties, new StringSerializer(), new StringSerializer());
     try {
       List<Future<?>> sent = new ArrayList<>();
-      schemas.forEach(
-          (key, schema) ->
-              sent.add(
-                  producer.send(
-                      new ProducerRecord<>(
-                          Topics.SCHEMAS, PARTITION.partition(), key, schema.toString()))));
+      schemas.forEach((key, schema) ->
+          sent.add(
+              producer.send(
+                  new ProducerRecord<>(
+                      Topics.SCHEMAS, PARTITION.partition(), key, schema.toString()))));
       for (Future<?> record : sent) {
         record.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       }

@@ -78,10 +78,9 @@ final class TopicRepair {
       throws ExecutionException, InterruptedException, TimeoutException {
     List<AlterConfigOp> changes =
         settings.entrySet().stream()
-            .map(
-                one ->
-                    new AlterConfigOp(
-                        new ConfigEntry(one.getKey(), one.getValue()), AlterConfigOp.OpType.SET))
+            .map(one ->
+                new AlterConfigOp(
+                    new ConfigEntry(one.getKey(), one.getValue()), AlterConfigOp.OpType.SET))
             .toList();
     try {
       if (count < needed) {

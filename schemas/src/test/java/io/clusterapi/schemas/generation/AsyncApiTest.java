@@ -54,11 +54,10 @@ class AsyncApiTest {
       assertThat(channel.path("title").asText()).isEqualTo(topic.description());
       topic
           .records()
-          .forEach(
-              type ->
-                  assertThat(channel.path("messages").has(type.getSimpleName()))
-                      .as("%s on %s", type.getSimpleName(), topic.name())
-                      .isTrue());
+          .forEach(type ->
+              assertThat(channel.path("messages").has(type.getSimpleName()))
+                  .as("%s on %s", type.getSimpleName(), topic.name())
+                  .isTrue());
       assertThat(channel.at("/bindings/kafka/topicConfiguration/cleanup.policy").get(0).asText())
           .isEqualTo(topic.kind().cleanupPolicy());
     }
@@ -82,29 +81,25 @@ class AsyncApiTest {
 
     assertThat(references)
         .isNotEmpty()
-        .allSatisfy(
-            reference -> {
-              assertThat(reference).startsWith("#/");
-              assertThat(document.at(reference.substring(1)).isMissingNode())
-                  .as(reference)
-                  .isFalse();
-            });
+        .allSatisfy(reference -> {
+          assertThat(reference).startsWith("#/");
+          assertThat(document.at(reference.substring(1)).isMissingNode()).as(reference).isFalse();
+        });
   }
 
   @Test
   void everyMessageContainsItsSchema() {
     Topics.recordClasses()
-        .forEach(
-            type -> {
-              Schema schema = ReleasedSchemas.schemaOf(type);
-              JsonNode payload =
-                  document.at("/components/messages/" + type.getSimpleName() + "/payload/schema");
-              Schema published = new Schema.Parser().parse(payload.toString());
-              assertThat(SchemaNormalization.parsingFingerprint64(published))
-                  .as(type.getSimpleName())
-                  .isEqualTo(SchemaNormalization.parsingFingerprint64(schema));
-              assertThat(payload.toString()).doesNotContain("avro.java.string");
-            });
+        .forEach(type -> {
+          Schema schema = ReleasedSchemas.schemaOf(type);
+          JsonNode payload =
+              document.at("/components/messages/" + type.getSimpleName() + "/payload/schema");
+          Schema published = new Schema.Parser().parse(payload.toString());
+          assertThat(SchemaNormalization.parsingFingerprint64(published))
+              .as(type.getSimpleName())
+              .isEqualTo(SchemaNormalization.parsingFingerprint64(schema));
+          assertThat(payload.toString()).doesNotContain("avro.java.string");
+        });
   }
 
   @Test

@@ -65,13 +65,12 @@ class CrashGuardTest {
   @Test
   void aStackOverflowConvictsAtOnce() throws IOException {
     CrashGuard guard = start();
-    assertThatThrownBy(
-            () ->
-                guard.read(
-                    record(0, 0),
-                    () -> {
-                      throw new StackOverflowError();
-                    }))
+    assertThatThrownBy(() ->
+            guard.read(
+                record(0, 0),
+                () -> {
+                  throw new StackOverflowError();
+                }))
         .isInstanceOf(CrashGuard.FatalRecord.class);
   }
 

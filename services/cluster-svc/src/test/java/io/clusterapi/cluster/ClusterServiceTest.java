@@ -69,10 +69,10 @@ class ClusterServiceTest extends HttpApiContract {
   @Override
   protected String sample() {
     return """
-        {"apiVersion":"addons.cluster.x-k8s.io/v1beta2","kind":"ClusterResourceSet",
-         "spec":{"clusterSelector":{"matchLabels":{"no":"cluster"}},
-          "resources":[{"kind":"ConfigMap","name":"none"}]}}
-        """;
+    {"apiVersion":"addons.cluster.x-k8s.io/v1beta2","kind":"ClusterResourceSet",
+     "spec":{"clusterSelector":{"matchLabels":{"no":"cluster"}},
+      "resources":[{"kind":"ConfigMap","name":"none"}]}}
+    """;
   }
 
   @Test
@@ -152,17 +152,16 @@ class ClusterServiceTest extends HttpApiContract {
   void aNamespaceHoldsNoMoreClustersThanItsQuotaOf2() {
     String manifest =
         """
-      {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"%s"},
-       "spec":{"topology":{"classRef":{"name":"absent"},"version":"v1.35.3"}}}
-      """;
+        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"%s"},
+         "spec":{"topology":{"classRef":{"name":"absent"},"version":"v1.35.3"}}}
+        """;
 
     assertThat(
             Stream.of("a", "b", "c")
-                .map(
-                    name ->
-                        withBody("application/json", manifest.formatted(name))
-                            .post("/apis/cluster.x-k8s.io/v1beta2/namespaces/quota/clusters")
-                            .statusCode()))
+                .map(name ->
+                    withBody("application/json", manifest.formatted(name))
+                        .post("/apis/cluster.x-k8s.io/v1beta2/namespaces/quota/clusters")
+                        .statusCode()))
         .containsExactly(201, 201, 403);
   }
 
@@ -198,19 +197,17 @@ class ClusterServiceTest extends HttpApiContract {
             .setVersion("v1.35.3")
             .build());
     // Then the Cluster says so to everybody
-    observed(
-        now -> {
-          assertThat(now.getInfrastructureProvisioned()).isTrue();
-          assertThat(now.getControlPlaneEndpoint().getHost()).isEqualTo("lb.example.org");
-          assertThat(now.getPhase()).isEqualTo("Provisioned");
-        });
+    observed(now -> {
+      assertThat(now.getInfrastructureProvisioned()).isTrue();
+      assertThat(now.getControlPlaneEndpoint().getHost()).isEqualTo("lb.example.org");
+      assertThat(now.getPhase()).isEqualTo("Provisioned");
+    });
     // When it is deleted
     await()
         .ignoreExceptionsInstanceOf(ResourceStore.Conflict.class)
-        .untilAsserted(
-            () -> {
-              store.delete(find().orElseThrow(), List.of(BECAUSE)).await().atMost(PATIENCE);
-            });
+        .untilAsserted(() -> {
+          store.delete(find().orElseThrow(), List.of(BECAUSE)).await().atMost(PATIENCE);
+        });
     observed(now -> assertThat(now.getDeletionStage()).isEqualTo(DeletionStage.WORKERS));
     // Then each stage waits for the answer to it
     workers(uid, 10, DeletionStage.NONE, 0);
@@ -226,21 +223,17 @@ class ClusterServiceTest extends HttpApiContract {
     // and in the end nothing is left of it
     await().untilAsserted(() -> assertThat(find()).isEmpty());
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        neighbours.latest("capi.cluster.desired.v1", ClusterDesired.class, cluster))
-                    .isEmpty());
+        .untilAsserted(() ->
+            assertThat(neighbours.latest("capi.cluster.desired.v1", ClusterDesired.class, cluster))
+                .isEmpty());
   }
 
   private void observed(Consumer<ClusterObserved> wanted) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        neighbours.latest(
-                            "capi.cluster.observed.v1", ClusterObserved.class, cluster))
-                    .hasValueSatisfying(wanted));
+        .untilAsserted(() ->
+            assertThat(
+                    neighbours.latest("capi.cluster.observed.v1", ClusterObserved.class, cluster))
+                .hasValueSatisfying(wanted));
   }
 
   private void workers(String uid, long revision, DeletionStage seen, int remaining)
@@ -276,12 +269,12 @@ class ClusterServiceTest extends HttpApiContract {
             Mapper.json()
                 .readTree(
                     """
-        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster",
-         "metadata":{"name":"%s","namespace":"default"},
-         "spec":{
-          "controlPlaneRef":{"apiGroup":"controlplane.cluster.x-k8s.io","kind":"KubeadmControlPlane","name":"kcp"},
-          "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"aws"}}}
-        """
+                    {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster",
+                     "metadata":{"name":"%s","namespace":"default"},
+                     "spec":{
+                      "controlPlaneRef":{"apiGroup":"controlplane.cluster.x-k8s.io","kind":"KubeadmControlPlane","name":"kcp"},
+                      "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"aws"}}}
+                    """
                         .formatted(cluster));
     return store.create(Kinds.of(Cluster.class), tree, List.of(BECAUSE)).await().atMost(PATIENCE);
   }

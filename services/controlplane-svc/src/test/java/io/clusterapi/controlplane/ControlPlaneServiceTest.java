@@ -78,8 +78,8 @@ class ControlPlaneServiceTest extends HttpApiContract {
   @Override
   protected String sample() {
     return """
-        {"apiVersion":"v1","kind":"ConfigMap","data":{"key":"value"}}
-        """;
+    {"apiVersion":"v1","kind":"ConfigMap","data":{"key":"value"}}
+    """;
   }
 
   @Test
@@ -111,13 +111,12 @@ class ControlPlaneServiceTest extends HttpApiContract {
         .containsEntry("cluster.x-k8s.io/control-plane-name", cluster + "-cp");
     // and its bootstrap data initializes the cluster with the certificates of the Secrets
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        neighbours.latest(
-                            "capi.bootstrap.observed.v1", BootstrapObserved.class, cluster))
-                    .hasValueSatisfying(
-                        seen -> assertThat(seen.getDataSecretName()).isEqualTo(asked.getName())));
+        .untilAsserted(() ->
+            assertThat(
+                    neighbours.latest(
+                        "capi.bootstrap.observed.v1", BootstrapObserved.class, cluster))
+                .hasValueSatisfying(
+                    seen -> assertThat(seen.getDataSecretName()).isEqualTo(asked.getName())));
     // (ECDSA keys: the pool of RSA keys is still being filled when a test begins)
     String data = ClusterSecrets.readValue(secret(asked.getName()));
     assertThat(data).startsWith("## template: jinja").contains("kubeadm init --config");
@@ -125,15 +124,12 @@ class ControlPlaneServiceTest extends HttpApiContract {
       assertThat(secret(cluster + "-" + suffix).getData()).containsKeys("tls.crt", "tls.key");
     }
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        neighbours.latest(
-                            "capi.controlplane.observed.v1", ControlPlaneObserved.class, cluster))
-                    .hasValueSatisfying(
-                        seen ->
-                            assertThat(seen.getKubeconfigSecret())
-                                .isEqualTo(cluster + "-kubeconfig")));
+        .untilAsserted(() ->
+            assertThat(
+                    neighbours.latest(
+                        "capi.controlplane.observed.v1", ControlPlaneObserved.class, cluster))
+                .hasValueSatisfying(seen ->
+                    assertThat(seen.getKubeconfigSecret()).isEqualTo(cluster + "-kubeconfig")));
     assertThat(ClusterSecrets.readValue(secret(cluster + "-kubeconfig")))
         .contains("https://api.example.com:6443");
     // When the Machine exists, its configuration is handed over to it
@@ -141,15 +137,14 @@ class ControlPlaneServiceTest extends HttpApiContract {
     neighbours.publish(
         "capi.machine.desired.v1", key("Machine", asked.getName()), machine(asked, machineUid));
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        find(KubeadmConfig.class, asked.getName())
-                            .orElseThrow()
-                            .object()
-                            .at("/metadata/ownerReferences/0/uid")
-                            .asText())
-                    .isEqualTo(machineUid));
+        .untilAsserted(() ->
+            assertThat(
+                    find(KubeadmConfig.class, asked.getName())
+                        .orElseThrow()
+                        .object()
+                        .at("/metadata/ownerReferences/0/uid")
+                        .asText())
+                .isEqualTo(machineUid));
     // When the Cluster's deletion reaches the control plane and no workers are left
     neighbours.publish(
         "capi.cluster.desired.v1", key("Cluster", cluster), desired(8, Instant.now()));
@@ -174,14 +169,13 @@ class ControlPlaneServiceTest extends HttpApiContract {
     // and when it is gone, so is the control plane and every Secret
     neighbours.end("capi.machine.desired.v1", key("Machine", asked.getName()), machineUid);
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(find(KubeadmControlPlane.class, cluster + "-cp")).isEmpty();
-              assertThat(find(KubeadmConfig.class, asked.getName())).isEmpty();
-              assertThat(find(Secret.class, cluster + "-ca")).isEmpty();
-              assertThat(find(Secret.class, cluster + "-kubeconfig")).isEmpty();
-              assertThat(find(Secret.class, asked.getName())).isEmpty();
-            });
+        .untilAsserted(() -> {
+          assertThat(find(KubeadmControlPlane.class, cluster + "-cp")).isEmpty();
+          assertThat(find(KubeadmConfig.class, asked.getName())).isEmpty();
+          assertThat(find(Secret.class, cluster + "-ca")).isEmpty();
+          assertThat(find(Secret.class, cluster + "-kubeconfig")).isEmpty();
+          assertThat(find(Secret.class, asked.getName())).isEmpty();
+        });
   }
 
   @Test
@@ -204,13 +198,11 @@ class ControlPlaneServiceTest extends HttpApiContract {
             .setLabels(Map.of("cluster.x-k8s.io/cluster-name", cluster))
             .build());
     await()
-        .untilAsserted(
-            () ->
-                assertThat(find(KubeadmConfig.class, name))
-                    .hasValueSatisfying(
-                        config ->
-                            assertThat(config.object().path("status").toString())
-                                .contains("does not exist in namespace")));
+        .untilAsserted(() ->
+            assertThat(find(KubeadmConfig.class, name))
+                .hasValueSatisfying(config ->
+                    assertThat(config.object().path("status").toString())
+                        .contains("does not exist in namespace")));
     create(
         KubeadmConfigTemplate.class,
         """
@@ -219,16 +211,14 @@ class ControlPlaneServiceTest extends HttpApiContract {
          "spec":{"template":{"spec":{"preKubeadmCommands":["hostname"]}}}}
         """);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(find(KubeadmConfig.class, name))
-                    .hasValueSatisfying(
-                        config -> {
-                          assertThat(config.object().at("/spec/preKubeadmCommands/0").asText())
-                              .isEqualTo("hostname");
-                          assertThat(config.object().path("status").toString())
-                              .doesNotContain("does not exist in namespace");
-                        }));
+        .untilAsserted(() ->
+            assertThat(find(KubeadmConfig.class, name))
+                .hasValueSatisfying(config -> {
+                  assertThat(config.object().at("/spec/preKubeadmCommands/0").asText())
+                      .isEqualTo("hostname");
+                  assertThat(config.object().path("status").toString())
+                      .doesNotContain("does not exist in namespace");
+                }));
     assertThat(
             find(KubeadmConfigTemplate.class, name)
                 .orElseThrow()

@@ -30,12 +30,11 @@ public class ClientAuthorities {
     }
     this.authorities =
         clientCa
-            .<Supplier<Authorities>>map(
-                file ->
-                    new ReloadedFiles<>(
-                        "capi.gateway.client-ca",
-                        List.of(Path.of(file)),
-                        texts -> Authorities.parse(texts.getFirst())))
+            .<Supplier<Authorities>>map(file ->
+                new ReloadedFiles<>(
+                    "capi.gateway.client-ca",
+                    List.of(Path.of(file)),
+                    texts -> Authorities.parse(texts.getFirst())))
             .orElse(() -> Authorities.NONE);
   }
 

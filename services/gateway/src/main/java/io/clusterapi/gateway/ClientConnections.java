@@ -44,11 +44,10 @@ final class ClientConnections {
           ((ConnectionBase) connection)
               .channel()
               .closeFuture()
-              .addListener(
-                  _ -> {
-                    multiplexed.remove(connection);
-                    responses.remove(connection);
-                  });
+              .addListener(_ -> {
+                multiplexed.remove(connection);
+                responses.remove(connection);
+              });
     }
   }
 
@@ -63,11 +62,10 @@ final class ClientConnections {
         connection
             .goAway(0, Integer.MAX_VALUE)
             .ping(Buffer.buffer(new byte[Long.BYTES]))
-            .onSuccess(
-                _ ->
-                    vertx.setTimer(
-                        LAST_REQUESTS.toMillis(),
-                        _ -> connection.shutdown(timeout.toMillis(), TimeUnit.MILLISECONDS)));
+            .onSuccess(_ ->
+                vertx.setTimer(
+                    LAST_REQUESTS.toMillis(),
+                    _ -> connection.shutdown(timeout.toMillis(), TimeUnit.MILLISECONDS)));
       }
     }
   }

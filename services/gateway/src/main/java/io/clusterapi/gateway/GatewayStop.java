@@ -48,12 +48,11 @@ class GatewayStop implements HealthCheck {
   private void follow(RoutingContext context) {
     clients.add(context.request());
     if (context.request().version() != HttpVersion.HTTP_2) {
-      context.addHeadersEndHandler(
-          _ -> {
-            if (stopping) {
-              context.response().putHeader("Connection", "close");
-            }
-          });
+      context.addHeadersEndHandler(_ -> {
+        if (stopping) {
+          context.response().putHeader("Connection", "close");
+        }
+      });
     }
     context.next();
   }

@@ -46,12 +46,9 @@ public class Handshakes implements HttpServerOptionsCustomizer {
         new ServingCertificate("capi.gateway.tls.certificate", Path.of(certificate), Path.of(key));
     this.certificate =
         loopback
-            .map(
-                file ->
-                    new ServingCertificate(
-                        "capi.gateway.loopback.certificate",
-                        Path.of(file),
-                        Path.of(loopbackKey.get())))
+            .map(file ->
+                new ServingCertificate(
+                    "capi.gateway.loopback.certificate", Path.of(file), Path.of(loopbackKey.get())))
             .map(main::withLoopback)
             .orElse(main);
     this.clients = new AnyClientCertificate(clients::namedInHandshake);

@@ -72,9 +72,9 @@ class MachineServiceTest extends HttpApiContract {
   @Override
   protected String sample() {
     return """
-        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineDrainRule",
-         "spec":{"drain":{"behavior":"Skip"}}}
-        """;
+    {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineDrainRule",
+     "spec":{"drain":{"behavior":"Skip"}}}
+    """;
   }
 
   @Test
@@ -104,11 +104,10 @@ class MachineServiceTest extends HttpApiContract {
     List<ProvisionMachine> hosts =
         neighbours.take("capi.provisioning.aws.commands.v1", ProvisionMachine.class, cluster, 2);
     assertThat(hosts)
-        .allSatisfy(
-            host -> {
-              assertThat(host.getTemplate().getName()).isEqualTo("workers");
-              assertThat(host.getTemplate().getKind()).isEqualTo("AWSMachineTemplate");
-            });
+        .allSatisfy(host -> {
+          assertThat(host.getTemplate().getName()).isEqualTo("workers");
+          assertThat(host.getTemplate().getKind()).isEqualTo("AWSMachineTemplate");
+        });
     for (ProvisionMachine host : hosts) {
       neighbours.publish(
           "capi.inframachine.desired.v1",
@@ -136,16 +135,13 @@ class MachineServiceTest extends HttpApiContract {
     }
     // Then the workers go, and the summary says so, knowing the stage
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        neighbours.latest(
-                            "capi.workers.observed.v1", WorkersObserved.class, cluster))
-                    .hasValueSatisfying(
-                        summary -> {
-                          assertThat(summary.getSeenStage()).isEqualTo(DeletionStage.WORKERS);
-                          assertThat(summary.getRemainingWorkerCount()).isZero();
-                        }));
+        .untilAsserted(() ->
+            assertThat(
+                    neighbours.latest("capi.workers.observed.v1", WorkersObserved.class, cluster))
+                .hasValueSatisfying(summary -> {
+                  assertThat(summary.getSeenStage()).isEqualTo(DeletionStage.WORKERS);
+                  assertThat(summary.getRemainingWorkerCount()).isZero();
+                }));
     assertThat(machines()).isEmpty();
   }
 
@@ -154,11 +150,11 @@ class MachineServiceTest extends HttpApiContract {
     String sets = "/apis/cluster.x-k8s.io/v1beta2/namespaces/quota/machinesets";
     String set =
         """
-      {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineSet","metadata":{"name":"%s"},
-       "spec":{"clusterName":"absent","replicas":8,"selector":{},
-        "template":{"spec":{"clusterName":"absent","bootstrap":{"dataSecretName":"data"},
-         "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachineTemplate","name":"workers"}}}}}
-      """;
+        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineSet","metadata":{"name":"%s"},
+         "spec":{"clusterName":"absent","replicas":8,"selector":{},
+          "template":{"spec":{"clusterName":"absent","bootstrap":{"dataSecretName":"data"},
+           "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachineTemplate","name":"workers"}}}}}
+        """;
 
     // The threads of a parallel stream lack the class loader that has Quarkus' configuration.
     Map<String, CompletableFuture<Integer>> answers = new TreeMap<>();
@@ -204,15 +200,15 @@ class MachineServiceTest extends HttpApiContract {
             Mapper.json()
                 .readTree(
                     """
-        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineDeployment",
-         "metadata":{"name":"%1$s-md","namespace":"default"},
-         "spec":{"clusterName":"%1$s","replicas":2,
-          "selector":{"matchLabels":{"cluster.x-k8s.io/cluster-name":"%1$s"}},
-          "template":{"metadata":{"labels":{"cluster.x-k8s.io/cluster-name":"%1$s"}},
-           "spec":{"clusterName":"%1$s","version":"v1.35.3",
-            "bootstrap":{"configRef":{"apiGroup":"bootstrap.cluster.x-k8s.io","kind":"KubeadmConfigTemplate","name":"workers"}},
-            "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachineTemplate","name":"workers"}}}}}
-        """
+                    {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineDeployment",
+                     "metadata":{"name":"%1$s-md","namespace":"default"},
+                     "spec":{"clusterName":"%1$s","replicas":2,
+                      "selector":{"matchLabels":{"cluster.x-k8s.io/cluster-name":"%1$s"}},
+                      "template":{"metadata":{"labels":{"cluster.x-k8s.io/cluster-name":"%1$s"}},
+                       "spec":{"clusterName":"%1$s","version":"v1.35.3",
+                        "bootstrap":{"configRef":{"apiGroup":"bootstrap.cluster.x-k8s.io","kind":"KubeadmConfigTemplate","name":"workers"}},
+                        "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachineTemplate","name":"workers"}}}}}
+                    """
                         .formatted(cluster));
     store
         .create(Kinds.of(MachineDeployment.class), tree, List.of(BECAUSE))

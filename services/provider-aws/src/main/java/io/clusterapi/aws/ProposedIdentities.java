@@ -29,11 +29,10 @@ record ProposedIdentities(ClusterSnapshot snapshot, SecretValues secrets, String
   @Override
   public Uni<AWSClusterRoleIdentitySpec> role(String roleIdentity) {
     return Uni.createFrom()
-        .item(
-            () ->
-                snapshot
-                    .clusterScoped(AWSClusterRoleIdentity.class, roleIdentity)
-                    .orElseThrow()
-                    .getSpec());
+        .item(() ->
+            snapshot
+                .clusterScoped(AWSClusterRoleIdentity.class, roleIdentity)
+                .orElseThrow()
+                .getSpec());
   }
 }

@@ -32,9 +32,8 @@ final class StoredIdentities implements IdentitySource {
   @Override
   public Uni<SecretValues.Values> keys(String staticIdentity) {
     return find(AWSClusterStaticIdentity.class, staticIdentity)
-        .flatMap(
-            identity ->
-                secrets.read(namespace, identity.getSpec().secretRef, ACCESS_KEY, SECRET_KEY));
+        .flatMap(identity ->
+            secrets.read(namespace, identity.getSpec().secretRef, ACCESS_KEY, SECRET_KEY));
   }
 
   @Override
@@ -45,17 +44,14 @@ final class StoredIdentities implements IdentitySource {
   private <T extends HasMetadata> Uni<T> find(Class<T> type, String name) {
     return store
         .find(Kinds.of(type), "", name)
-        .map(
-            found ->
-                found
-                    .map(one -> Mapper.fromTree(one.object(), type))
-                    .orElseThrow(
-                        () ->
-                            OperationFailure.throttled(
-                                    "CredentialsNotFound",
-                                    "%s %s does not exist: create it"
-                                        .formatted(type.getSimpleName(), name),
-                                    Duration.ofSeconds(10))
-                                .untilChangeOf(CredentialChanges.identity(name))));
+        .map(found ->
+            found
+                .map(one -> Mapper.fromTree(one.object(), type))
+                .orElseThrow(() ->
+                    OperationFailure.throttled(
+                            "CredentialsNotFound",
+                            "%s %s does not exist: create it".formatted(type.getSimpleName(), name),
+                            Duration.ofSeconds(10))
+                        .untilChangeOf(CredentialChanges.identity(name))));
   }
 }

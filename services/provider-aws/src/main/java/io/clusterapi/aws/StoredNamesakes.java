@@ -34,18 +34,17 @@ final class StoredNamesakes implements EksNamesakes {
         .list(
             new ResourceQuery(
                 Kinds.of(AWSManagedControlPlane.class), Optional.empty(), PAGE, after))
-        .flatMap(
-            page -> {
-              page.items().stream()
-                  .filter(plane -> !plane.namespace().equals(namespace))
-                  .map(StoredResource::object)
-                  .filter(plane -> plane.at("/spec/eksClusterName").asText().equals(name))
-                  .filter(StoredNamesakes::hasRealRegion)
-                  .forEach(plane -> regions.add(plane.at("/spec/region").asText()));
-              return page.next().isPresent()
-                  ? collect(name, namespace, page.next(), regions)
-                  : Uni.createFrom().item(regions);
-            });
+        .flatMap(page -> {
+          page.items().stream()
+              .filter(plane -> !plane.namespace().equals(namespace))
+              .map(StoredResource::object)
+              .filter(plane -> plane.at("/spec/eksClusterName").asText().equals(name))
+              .filter(StoredNamesakes::hasRealRegion)
+              .forEach(plane -> regions.add(plane.at("/spec/region").asText()));
+          return page.next().isPresent()
+              ? collect(name, namespace, page.next(), regions)
+              : Uni.createFrom().item(regions);
+        });
   }
 
   /** A mistyped region never answers, and must not block the clusters of others. */

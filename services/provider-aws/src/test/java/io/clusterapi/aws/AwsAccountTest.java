@@ -93,18 +93,15 @@ class AwsAccountTest extends OnSimulator<NodeGroupFixture> {
     String image = ec2.describeImages().join().images().getFirst().imageId();
     String subnet = new UsersNetwork(ec2).subnet('a');
 
-    assertThatThrownBy(
-            () ->
-                ec2.runInstances(
-                        r -> r.imageId(image).instanceType("m5.large").minCount(1).maxCount(1))
-                    .join())
+    assertThatThrownBy(() ->
+            ec2.runInstances(r -> r.imageId(image).instanceType("m5.large").minCount(1).maxCount(1))
+                .join())
         .hasMessageContaining("Free Tier");
-    assertThatThrownBy(
-            () ->
-                clients
-                    .loadBalancing(AwsFixture.ACCOUNT)
-                    .createLoadBalancer(r -> r.name("api").type("network").subnets(subnet))
-                    .join())
+    assertThatThrownBy(() ->
+            clients
+                .loadBalancing(AwsFixture.ACCOUNT)
+                .createLoadBalancer(r -> r.name("api").type("network").subnets(subnet))
+                .join())
         .hasMessageContaining("does not support creating load balancers");
   }
 

@@ -73,13 +73,12 @@ class AwsAccountsTest extends OnSimulator<AwsFixture> {
                 around
                     .bootstrapData()
                     .read(namespace, name)
-                    .invoke(
-                        () -> {
-                          if (armed.getAndSet(false)) {
-                            identities.keys("team", OTHER);
-                            identitiesChanged();
-                          }
-                        });
+                    .invoke(() -> {
+                      if (armed.getAndSet(false)) {
+                        identities.keys("team", OTHER);
+                        identitiesChanged();
+                      }
+                    });
           }
         }) {
       ProviderRun run = declare(switching, OWN);

@@ -77,11 +77,10 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
     List<String> groups = balancer().securityGroups();
     String foreign =
         ec2()
-            .createSecurityGroup(
-                r ->
-                    r.groupName("foreign")
-                        .description("foreign")
-                        .vpcId(run.clusterParts().get("vpc").id()))
+            .createSecurityGroup(r ->
+                r.groupName("foreign")
+                    .description("foreign")
+                    .vpcId(run.clusterParts().get("vpc").id()))
             .join()
             .groupId();
 
@@ -93,17 +92,15 @@ class AwsBalancersTest extends OnSimulator<AwsFixture> {
     elb().deleteLoadBalancerListeners(r -> r.loadBalancerName(NAME).loadBalancerPorts(6443)).join();
     run.until("the listener is back", () -> balancer().listenerDescriptions().size() == 1);
     elb()
-        .configureHealthCheck(
-            r ->
-                r.loadBalancerName(NAME)
-                    .healthCheck(
-                        check ->
-                            check
-                                .target("TCP:22")
-                                .interval(30)
-                                .timeout(5)
-                                .healthyThreshold(2)
-                                .unhealthyThreshold(2)))
+        .configureHealthCheck(r ->
+            r.loadBalancerName(NAME)
+                .healthCheck(check ->
+                    check
+                        .target("TCP:22")
+                        .interval(30)
+                        .timeout(5)
+                        .healthyThreshold(2)
+                        .unhealthyThreshold(2)))
         .join();
     run.until(
         "the health check is back", () -> balancer().healthCheck().target().equals("TCP:6443"));

@@ -19,8 +19,7 @@ class AwsCapacityTest extends OnSimulator<AwsFixture> {
 
   private ProviderRun withTemplateOf(String size) {
     List<HasMetadata> objects = fixture.declared();
-    ((AWSMachineTemplate) objects.getLast()).getSpec().template.spec.instanceType =
-        size;
+    ((AWSMachineTemplate) objects.getLast()).getSpec().template.spec.instanceType = size;
     return provisioned(objects.toArray(HasMetadata[]::new));
   }
 
@@ -37,7 +36,8 @@ class AwsCapacityTest extends OnSimulator<AwsFixture> {
     assertThat(Mapper.toTree(template(run)).get("status"))
         .hasToString(
             """
-            {"capacity":{"cpu":"4","memory":"16384Mi"},"nodeInfo":{"architecture":"arm64","operatingSystem":"linux"}}""");
+            {"capacity":{"cpu":"4","memory":"16384Mi"},"nodeInfo":{"architecture":"arm64","operatingSystem":"linux"}}\
+            """);
     assertThat(run.clusterParts().values()).noneMatch(part -> part.kind().equals(Capacity.KIND));
   }
 

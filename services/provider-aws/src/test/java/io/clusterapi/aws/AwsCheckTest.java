@@ -207,11 +207,11 @@ servicequotas:GetServiceQuota | quota
       delimiter = '|',
       textBlock =
           """
-    instanceType: m9i.xlarge | such as m7i.xlarge, m6i.xlarge
-    instanceType: m9g.large | such as m7g.large, m6g.large
-    ami: {id: ami-00000bad} | (capa-ami-ubuntu-24.04-v1.35.3-
-    imageLookupFormat: 'capa-ami-{{.BaseOS}}-?{{.K8sVersion}}7-*' | versions 1.35.17, 1.35.7
-    """)
+          instanceType: m9i.xlarge | such as m7i.xlarge, m6i.xlarge
+          instanceType: m9g.large | such as m7g.large, m6g.large
+          ami: {id: ami-00000bad} | (capa-ami-ubuntu-24.04-v1.35.3-
+          imageLookupFormat: 'capa-ami-{{.BaseOS}}-?{{.K8sVersion}}7-*' | versions 1.35.17, 1.35.7
+          """)
   void anUnavailableTypeOrImageGetsAlternatives(String patch, String advice) {
     assertThat(check("AWSMachineTemplate", patch))
         .filteredOn(finding -> finding.result() == Finding.Result.FAILED)

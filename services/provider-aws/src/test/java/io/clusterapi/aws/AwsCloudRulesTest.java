@@ -135,10 +135,8 @@ class AwsCloudRulesTest extends OnSimulator<AwsFixture> {
     String group = group(run, "visitor-node");
     fixture
         .ec2(run)
-        .createTags(
-            r ->
-                r.resources(group)
-                    .tags(tag -> tag.key(AwsTags.ofCluster("visitor")).value("owned")))
+        .createTags(r ->
+            r.resources(group).tags(tag -> tag.key(AwsTags.ofCluster("visitor")).value("owned")))
         .join();
 
     run.deleteCluster();
@@ -195,13 +193,12 @@ class AwsCloudRulesTest extends OnSimulator<AwsFixture> {
     String uid = run.clusterObject().getMetadata().getUid();
     clients
         .loadBalancing(AwsFixture.ACCOUNT)
-        .createLoadBalancer(
-            r ->
-                r.name("old")
-                    .type("network")
-                    .scheme("internal")
-                    .subnets(subnet)
-                    .tags(tag -> tag.key(AwsTags.OWNER_UID).value(uid)))
+        .createLoadBalancer(r ->
+            r.name("old")
+                .type("network")
+                .scheme("internal")
+                .subnets(subnet)
+                .tags(tag -> tag.key(AwsTags.OWNER_UID).value(uid)))
         .join();
 
     run.during(Duration.ofMinutes(2));

@@ -370,15 +370,13 @@ class AwsFixture implements PoolFixture {
             run -> {
               String group = group(run);
               ec2(run)
-                  .authorizeSecurityGroupIngress(
-                      r ->
-                          r.groupId(group)
-                              .ipPermissions(
-                                  p ->
-                                      p.ipProtocol("tcp")
-                                          .fromPort(23)
-                                          .toPort(23)
-                                          .ipRanges(range -> range.cidrIp("0.0.0.0/0"))))
+                  .authorizeSecurityGroupIngress(r ->
+                      r.groupId(group)
+                          .ipPermissions(p ->
+                              p.ipProtocol("tcp")
+                                  .fromPort(23)
+                                  .toPort(23)
+                                  .ipRanges(range -> range.cidrIp("0.0.0.0/0"))))
                   .join();
             },
             run ->
@@ -409,10 +407,9 @@ class AwsFixture implements PoolFixture {
             "a host taken from behind the load balancer",
             run ->
                 elb(run)
-                    .deregisterTargets(
-                        r ->
-                            r.targetGroupArn(part(run, PartKinds.KEY_TARGET_GROUP))
-                                .targets(t -> t.id(host(run))))
+                    .deregisterTargets(r ->
+                        r.targetGroupArn(part(run, PartKinds.KEY_TARGET_GROUP))
+                            .targets(t -> t.id(host(run))))
                     .join(),
             run ->
                 elb(run)
@@ -426,10 +423,9 @@ class AwsFixture implements PoolFixture {
             "the health check of the target group",
             run ->
                 elb(run)
-                    .modifyTargetGroup(
-                        r ->
-                            r.targetGroupArn(part(run, PartKinds.KEY_TARGET_GROUP))
-                                .healthCheckIntervalSeconds(300))
+                    .modifyTargetGroup(r ->
+                        r.targetGroupArn(part(run, PartKinds.KEY_TARGET_GROUP))
+                            .healthCheckIntervalSeconds(300))
                     .join(),
             run ->
                 elb(run)
@@ -444,10 +440,9 @@ class AwsFixture implements PoolFixture {
             "the security groups of the load balancer",
             run ->
                 elb(run)
-                    .setSecurityGroups(
-                        r ->
-                            r.loadBalancerArn(part(run, PartKinds.KEY_LOAD_BALANCER))
-                                .securityGroups(group(run)))
+                    .setSecurityGroups(r ->
+                        r.loadBalancerArn(part(run, PartKinds.KEY_LOAD_BALANCER))
+                            .securityGroups(group(run)))
                     .join(),
             run ->
                 elb(run)

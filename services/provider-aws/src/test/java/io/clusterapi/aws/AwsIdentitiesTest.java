@@ -160,9 +160,8 @@ class AwsIdentitiesTest {
             0);
     try {
       assertThat(
-              loop.submit(
-                      () ->
-                          network.observe(vpc.account(), List.of(vpc)).subscribeAsCompletionStage())
+              loop.submit(() ->
+                      network.observe(vpc.account(), List.of(vpc)).subscribeAsCompletionStage())
                   .get(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                   .get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
           .hasSize(1);
@@ -295,10 +294,9 @@ class AwsIdentitiesTest {
         "the machine says so",
         () ->
             run.complaints().stream()
-                .anyMatch(
-                    text ->
-                        text.startsWith("InstanceReady")
-                            && text.contains("does not allow the namespace")));
+                .anyMatch(text ->
+                    text.startsWith("InstanceReady")
+                        && text.contains("does not allow the namespace")));
     assertThat(run.surroundings().judge().hosts()).isZero();
     run.delete();
   }

@@ -20,9 +20,9 @@ final class AwsIgnitionFixture extends AwsFixture {
   /** A config that writes the file /etc/booted. */
   static String config(String version) {
     return """
-        {"ignition":{"version":"%s"},"storage":{"files":[
-          {"filesystem":"root","path":"/etc/booted","contents":{"source":"data:,top-secret"}}]}}
-        """
+    {"ignition":{"version":"%s"},"storage":{"files":[
+      {"filesystem":"root","path":"/etc/booted","contents":{"source":"data:,top-secret"}}]}}
+    """
         .formatted(version);
   }
 

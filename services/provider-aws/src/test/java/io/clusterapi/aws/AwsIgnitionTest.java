@@ -127,10 +127,8 @@ class AwsIgnitionTest extends OnSimulator<AwsIgnitionFixture> {
   @Tag("ci")
   @Test
   void theUsersOwnBucketIsNeitherChangedNorDeleted() {
-    s3().createBucket(
-            r ->
-                r.bucket(BUCKET)
-                    .createBucketConfiguration(c -> c.locationConstraint("eu-central-1")))
+    s3().createBucket(r ->
+            r.bucket(BUCKET).createBucketConfiguration(c -> c.locationConstraint("eu-central-1")))
         .join();
     ProviderRun run = provisioned(withBucket(), AwsFixture.template());
 

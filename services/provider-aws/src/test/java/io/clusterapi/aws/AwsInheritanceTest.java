@@ -104,10 +104,9 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
     ec2 = fixture.ec2(run);
     elb = fixture.clients(cloud.simulator()).loadBalancing(AwsFixture.ACCOUNT);
     vpc =
-        ec2.createVpc(
-                r ->
-                    r.cidrBlock("10.0.0.0/16")
-                        .tagSpecifications(tags(ResourceType.VPC, "demo-vpc", "common")))
+        ec2.createVpc(r ->
+                r.cidrBlock("10.0.0.0/16")
+                    .tagSpecifications(tags(ResourceType.VPC, "demo-vpc", "common")))
             .join()
             .vpc()
             .vpcId();
@@ -122,42 +121,36 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
             .internetGatewayId();
     ec2.attachInternetGateway(r -> r.internetGatewayId(gateway).vpcId(vpc)).join();
     String address =
-        ec2.allocateAddress(
-                r ->
-                    r.domain("vpc")
-                        .tagSpecifications(
-                            tags(ResourceType.ELASTIC_IP, "demo-eip-common", "common")))
+        ec2.allocateAddress(r ->
+                r.domain("vpc")
+                    .tagSpecifications(tags(ResourceType.ELASTIC_IP, "demo-eip-common", "common")))
             .join()
             .allocationId();
     nat =
-        ec2.createNatGateway(
-                r ->
-                    r.subnetId(open)
-                        .allocationId(address)
-                        .tagSpecifications(tags(ResourceType.NATGATEWAY, "demo-nat", "common")))
+        ec2.createNatGateway(r ->
+                r.subnetId(open)
+                    .allocationId(address)
+                    .tagSpecifications(tags(ResourceType.NATGATEWAY, "demo-nat", "common")))
             .join()
             .natGateway()
             .natGatewayId();
-    await(
-        () ->
-            ec2.describeNatGateways(r -> r.natGatewayIds(nat))
-                .join()
-                .natGateways()
-                .getFirst()
-                .stateAsString()
-                .equals("available"));
+    await(() ->
+        ec2.describeNatGateways(r -> r.natGatewayIds(nat))
+            .join()
+            .natGateways()
+            .getFirst()
+            .stateAsString()
+            .equals("available"));
     routes("public", open, gateway, null);
     routes("private", hidden, null, nat);
     for (String role : List.of("apiserver-lb", "lb", "controlplane", "node")) {
       groups.put(
           role,
-          ec2.createSecurityGroup(
-                  r ->
-                      r.vpcId(vpc)
-                          .groupName("demo-" + role)
-                          .description("Kubernetes cluster demo: " + role)
-                          .tagSpecifications(
-                              tags(ResourceType.SECURITY_GROUP, "demo-" + role, role)))
+          ec2.createSecurityGroup(r ->
+                  r.vpcId(vpc)
+                      .groupName("demo-" + role)
+                      .description("Kubernetes cluster demo: " + role)
+                      .tagSpecifications(tags(ResourceType.SECURITY_GROUP, "demo-" + role, role)))
               .join()
               .groupId());
     }
@@ -189,13 +182,12 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
   }
 
   private String subnet(String role, String range) {
-    return ec2.createSubnet(
-            r ->
-                r.vpcId(vpc)
-                    .cidrBlock(range)
-                    .availabilityZone(ZONE)
-                    .tagSpecifications(
-                        tags(ResourceType.SUBNET, "demo-subnet-" + role + "-" + ZONE, role)))
+    return ec2.createSubnet(r ->
+            r.vpcId(vpc)
+                .cidrBlock(range)
+                .availabilityZone(ZONE)
+                .tagSpecifications(
+                    tags(ResourceType.SUBNET, "demo-subnet-" + role + "-" + ZONE, role)))
         .join()
         .subnet()
         .subnetId();
@@ -203,36 +195,30 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
 
   private void routes(String role, String subnet, String gateway, String natGateway) {
     String table =
-        ec2.createRouteTable(
-                r ->
-                    r.vpcId(vpc)
-                        .tagSpecifications(
-                            tags(
-                                ResourceType.ROUTE_TABLE,
-                                "demo-rt-" + role + "-" + ZONE,
-                                "common")))
+        ec2.createRouteTable(r ->
+                r.vpcId(vpc)
+                    .tagSpecifications(
+                        tags(ResourceType.ROUTE_TABLE, "demo-rt-" + role + "-" + ZONE, "common")))
             .join()
             .routeTable()
             .routeTableId();
-    ec2.createRoute(
-            r ->
-                r.routeTableId(table)
-                    .destinationCidrBlock("0.0.0.0/0")
-                    .gatewayId(gateway)
-                    .natGatewayId(natGateway))
+    ec2.createRoute(r ->
+            r.routeTableId(table)
+                .destinationCidrBlock("0.0.0.0/0")
+                .gatewayId(gateway)
+                .natGatewayId(natGateway))
         .join();
     ec2.associateRouteTable(r -> r.routeTableId(table).subnetId(subnet)).join();
   }
 
   private LoadBalancer balancer(String name, String scheme, String subnet) {
-    return elb.createLoadBalancer(
-            r ->
-                r.name(name)
-                    .type("network")
-                    .scheme(scheme)
-                    .subnets(subnet)
-                    .securityGroups(groups.get("apiserver-lb"))
-                    .tags(tag -> tag.key(OWNED).value("owned")))
+    return elb.createLoadBalancer(r ->
+            r.name(name)
+                .type("network")
+                .scheme(scheme)
+                .subnets(subnet)
+                .securityGroups(groups.get("apiserver-lb"))
+                .tags(tag -> tag.key(OWNED).value("owned")))
         .join()
         .loadBalancers()
         .getFirst();
@@ -241,23 +227,21 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
   /** Makes a listener, and returns its new target group. */
   private String listener(LoadBalancer made, int port, String name, int targetPort) {
     String group =
-        elb.createTargetGroup(
-                r ->
-                    r.name(name)
-                        .port(targetPort)
-                        .protocol("TCP")
-                        .vpcId(vpc)
-                        .tags(tag -> tag.key(OWNED).value("owned")))
+        elb.createTargetGroup(r ->
+                r.name(name)
+                    .port(targetPort)
+                    .protocol("TCP")
+                    .vpcId(vpc)
+                    .tags(tag -> tag.key(OWNED).value("owned")))
             .join()
             .targetGroups()
             .getFirst()
             .targetGroupArn();
-    elb.createListener(
-            r ->
-                r.loadBalancerArn(made.loadBalancerArn())
-                    .port(port)
-                    .protocol("TCP")
-                    .defaultActions(action -> action.type("forward").targetGroupArn(group)))
+    elb.createListener(r ->
+            r.loadBalancerArn(made.loadBalancerArn())
+                .port(port)
+                .protocol("TCP")
+                .defaultActions(action -> action.type("forward").targetGroupArn(group)))
         .join();
     return group;
   }
@@ -266,10 +250,8 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
   protected String layOutMachine(ProviderRun run, String name, boolean controlPlane) {
     String image =
         ec2
-            .describeImages(
-                r ->
-                    r.filters(
-                        filter -> filter.name("name").values("capa-ami-ubuntu-24.04-*1.35.3-*")))
+            .describeImages(r ->
+                r.filters(filter -> filter.name("name").values("capa-ami-ubuntu-24.04-*1.35.3-*")))
             .join()
             .images()
             .stream()
@@ -283,34 +265,29 @@ class AwsInheritanceTest extends InheritanceContract<AwsFixture> {
             .map(groups::get)
             .toList();
     String id =
-        ec2.runInstances(
-                r ->
-                    r.imageId(image)
-                        .instanceType("m5.large")
-                        .minCount(1)
-                        .maxCount(1)
-                        .subnetId(hidden)
-                        .securityGroupIds(worn)
-                        .tagSpecifications(
-                            tags(
-                                ResourceType.INSTANCE,
-                                name,
-                                controlPlane ? "control-plane" : "node")))
+        ec2.runInstances(r ->
+                r.imageId(image)
+                    .instanceType("m5.large")
+                    .minCount(1)
+                    .maxCount(1)
+                    .subnetId(hidden)
+                    .securityGroupIds(worn)
+                    .tagSpecifications(
+                        tags(ResourceType.INSTANCE, name, controlPlane ? "control-plane" : "node")))
             .join()
             .instances()
             .getFirst()
             .instanceId();
-    await(
-        () ->
-            ec2.describeInstances(r -> r.instanceIds(id))
-                .join()
-                .reservations()
-                .getFirst()
-                .instances()
-                .getFirst()
-                .state()
-                .nameAsString()
-                .equals("running"));
+    await(() ->
+        ec2.describeInstances(r -> r.instanceIds(id))
+            .join()
+            .reservations()
+            .getFirst()
+            .instances()
+            .getFirst()
+            .state()
+            .nameAsString()
+            .equals("running"));
     if (controlPlane) {
       elb.registerTargets(
               r -> r.targetGroupArn(targets).targets(target -> target.id(id).port(6443)))

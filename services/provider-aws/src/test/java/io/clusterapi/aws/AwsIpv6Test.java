@@ -53,10 +53,20 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
     assertThat(sources(run, "lb")).containsExactly(network.vpc.ipv6.cidrBlock);
     var balancing = fixture.clients(cloud.simulator()).loadBalancing(AwsFixture.ACCOUNT);
     assertThat(
-            balancing.describeLoadBalancers().join().loadBalancers().getFirst().ipAddressTypeAsString())
+            balancing
+                .describeLoadBalancers()
+                .join()
+                .loadBalancers()
+                .getFirst()
+                .ipAddressTypeAsString())
         .isEqualTo("dualstack");
     assertThat(
-            balancing.describeTargetGroups().join().targetGroups().getFirst().ipAddressTypeAsString())
+            balancing
+                .describeTargetGroups()
+                .join()
+                .targetGroups()
+                .getFirst()
+                .ipAddressTypeAsString())
         .isEqualTo("ipv6");
     run.until(
         "the API server is behind the load balancer",
@@ -76,10 +86,9 @@ class AwsIpv6Test extends OnSimulator<AwsFixture> {
 
     fixture
         .ec2(run)
-        .deleteRoute(
-            r ->
-                r.routeTableId(id(run, PartKinds.routeTable(false, AwsFixture.ZONE)))
-                    .destinationIpv6CidrBlock("::/0"))
+        .deleteRoute(r ->
+            r.routeTableId(id(run, PartKinds.routeTable(false, AwsFixture.ZONE)))
+                .destinationIpv6CidrBlock("::/0"))
         .join();
     run.until("the route is restored", () -> routes(run, false).equals(outward));
     run.delete();

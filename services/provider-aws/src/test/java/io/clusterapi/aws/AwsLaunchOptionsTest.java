@@ -35,17 +35,16 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
         .join();
     String reservation = reservation("m5.large", 1);
     ProviderRun run =
-        machine(
-            spec -> {
-              spec.placementGroupName = "racks";
-              spec.placementGroupPartition = 2L;
-              spec.capacityReservationId = reservation;
-              spec.capacityReservationPreference = "CapacityReservationsOnly";
-              spec.privateDnsName = new PrivateDNSName();
-              spec.privateDnsName.hostnameType = "resource-name";
-              spec.privateDnsName.enableResourceNameDnsARecord = true;
-              spec.privateDnsName.enableResourceNameDnsAAAARecord = false;
-            });
+        machine(spec -> {
+          spec.placementGroupName = "racks";
+          spec.placementGroupPartition = 2L;
+          spec.capacityReservationId = reservation;
+          spec.capacityReservationPreference = "CapacityReservationsOnly";
+          spec.privateDnsName = new PrivateDNSName();
+          spec.privateDnsName.hostnameType = "resource-name";
+          spec.privateDnsName.enableResourceNameDnsARecord = true;
+          spec.privateDnsName.enableResourceNameDnsAAAARecord = false;
+        });
     run.until("it runs", () -> run.provisioned("w-0"));
 
     Instance instance = instance(run);
@@ -64,12 +63,11 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
   @Test
   void theDeclaredRootVolumeIsTheImagesBootDisk() {
     ProviderRun run =
-        machine(
-            spec -> {
-              spec.imageLookupBaseOS = "flatcar-stable";
-              spec.rootVolume = new Volume();
-              spec.rootVolume.size = 40L;
-            });
+        machine(spec -> {
+          spec.imageLookupBaseOS = "flatcar-stable";
+          spec.rootVolume = new Volume();
+          spec.rootVolume.size = 40L;
+        });
     run.until("it runs", () -> run.provisioned("w-0"));
     assertThat(instance(run).blockDeviceMappings())
         .extracting(mapping -> mapping.deviceName())
@@ -90,12 +88,11 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
             .hostIds()
             .getFirst();
     ProviderRun run =
-        machine(
-            spec -> {
-              spec.tenancy = "host";
-              spec.hostID = host;
-              spec.hostAffinity = "host";
-            });
+        machine(spec -> {
+          spec.tenancy = "host";
+          spec.hostID = host;
+          spec.hostAffinity = "host";
+        });
     run.until("it runs", () -> run.provisioned("w-0"));
     assertThat(instance(run).placement().hostId()).isEqualTo(host);
     assertThat(instance(run).placement().affinity()).isEqualTo("host");
@@ -107,15 +104,14 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
   void capacityBlockAndMemoryEncryptionReachTheInstance() {
     String block = reservation("m6a.large", 1);
     ProviderRun run =
-        machine(
-            spec -> {
-              spec.instanceType = "m6a.large";
-              spec.marketType = "CapacityBlock";
-              spec.capacityReservationId = block;
-              spec.cpuOptions = new CPUOptions();
-              spec.cpuOptions.confidentialCompute = "AMDEncryptedVirtualizationNestedPaging";
-              spec.cpuOptions.nestedVirtualization = "disabled";
-            });
+        machine(spec -> {
+          spec.instanceType = "m6a.large";
+          spec.marketType = "CapacityBlock";
+          spec.capacityReservationId = block;
+          spec.cpuOptions = new CPUOptions();
+          spec.cpuOptions.confidentialCompute = "AMDEncryptedVirtualizationNestedPaging";
+          spec.cpuOptions.nestedVirtualization = "disabled";
+        });
     run.until("it runs", () -> run.provisioned("w-0"));
     assertThat(instance(run).instanceLifecycleAsString()).isEqualTo("capacity-block");
     assertThat(instance(run).cpuOptions().amdSevSnpAsString()).isEqualTo("enabled");
@@ -269,12 +265,11 @@ class AwsLaunchOptionsTest extends OnSimulator<AwsFixture> {
 
   private String reservation(String type, int count) {
     return ec2()
-        .createCapacityReservation(
-            r ->
-                r.instanceType(type)
-                    .instancePlatform("Linux/UNIX")
-                    .availabilityZone(AwsFixture.ZONE)
-                    .instanceCount(count))
+        .createCapacityReservation(r ->
+            r.instanceType(type)
+                .instancePlatform("Linux/UNIX")
+                .availabilityZone(AwsFixture.ZONE)
+                .instanceCount(count))
         .join()
         .capacityReservation()
         .capacityReservationId();

@@ -266,13 +266,12 @@ class AwsListenersTest extends OnSimulator<AwsFixture> {
         .subscribe(listener -> groups.add(listener.defaultActions().getFirst().targetGroupArn()))
         .join();
     return groups.stream()
-        .flatMap(
-            group ->
-                elb
-                    .describeTargetHealth(r -> r.targetGroupArn(group))
-                    .join()
-                    .targetHealthDescriptions()
-                    .stream())
+        .flatMap(group ->
+            elb
+                .describeTargetHealth(r -> r.targetGroupArn(group))
+                .join()
+                .targetHealthDescriptions()
+                .stream())
         .map(one -> one.target().port())
         .toList();
   }

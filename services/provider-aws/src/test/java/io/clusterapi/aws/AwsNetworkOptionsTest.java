@@ -76,15 +76,13 @@ class AwsNetworkOptionsTest extends OnSimulator<AwsFixture> {
     run.create();
     String group = run.clusterParts().get("group-lb").id();
     ec2()
-        .authorizeSecurityGroupIngress(
-            r ->
-                r.groupId(group)
-                    .ipPermissions(
-                        p ->
-                            p.ipProtocol("tcp")
-                                .fromPort(80)
-                                .toPort(80)
-                                .ipRanges(range -> range.cidrIp("0.0.0.0/0"))))
+        .authorizeSecurityGroupIngress(r ->
+            r.groupId(group)
+                .ipPermissions(p ->
+                    p.ipProtocol("tcp")
+                        .fromPort(80)
+                        .toPort(80)
+                        .ipRanges(range -> range.cidrIp("0.0.0.0/0"))))
         .join();
     ec2()
         .revokeSecurityGroupIngress(

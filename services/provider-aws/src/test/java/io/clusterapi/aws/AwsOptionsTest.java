@@ -180,12 +180,11 @@ class AwsOptionsTest {
     cluster.getSpec().network.vpc.id = vpc;
     cluster.getSpec().network.subnets =
         java.util.stream.Stream.of(subnets)
-            .map(
-                id -> {
-                  NetworkSpec.SubnetSpec subnet = new NetworkSpec.SubnetSpec();
-                  subnet.id = id;
-                  return subnet;
-                })
+            .map(id -> {
+              NetworkSpec.SubnetSpec subnet = new NetworkSpec.SubnetSpec();
+              subnet.id = id;
+              return subnet;
+            })
             .toList();
   }
 

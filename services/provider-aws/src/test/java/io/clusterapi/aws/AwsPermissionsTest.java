@@ -43,10 +43,9 @@ class AwsPermissionsTest extends OnSimulator<AwsFixture> {
     UUID name = UUID.nameUUIDFromBytes(("user-data\n" + uid).getBytes(StandardCharsets.UTF_8));
     clients()
         .secrets(AwsFixture.ACCOUNT)
-        .createSecret(
-            r ->
-                r.name("aws.cluster.x-k8s.io/" + name + "-0")
-                    .secretBinary(SdkBytes.fromUtf8String("other")))
+        .createSecret(r ->
+            r.name("aws.cluster.x-k8s.io/" + name + "-0")
+                .secretBinary(SdkBytes.fromUtf8String("other")))
         .join();
     run.until("it runs", () -> run.provisioned("w-1"));
     assertThat(made("secret")).as("of w-0, the other data, of w-1").isEqualTo(3);

@@ -41,16 +41,14 @@ class AwsPolicyTest extends PolicyContract<AwsFixture> {
   @Test
   void thePolicyHasEachCallOfTheCodeAndAReasonForEachOtherAction() {
     Set<String> called = new TreeSet<>();
-    ArchConfiguration.withThreadLocalScope(
-        settings -> {
-          settings.setResolveMissingDependenciesFromClassPath(false);
-          new ClassFileImporter()
-              .importUrl(AwsService.class.getProtectionDomain().getCodeSource().getLocation())
-              .forEach(
-                  type ->
-                      type.getCodeUnitAccessesFromSelf()
-                          .forEach(access -> action(access).ifPresent(called::add)));
-        });
+    ArchConfiguration.withThreadLocalScope(settings -> {
+      settings.setResolveMissingDependenciesFromClassPath(false);
+      new ClassFileImporter()
+          .importUrl(AwsService.class.getProtectionDomain().getCodeSource().getLocation())
+          .forEach(type ->
+              type.getCodeUnitAccessesFromSelf()
+                  .forEach(access -> action(access).ifPresent(called::add)));
+    });
     List<ProviderPolicy.Right> rights = policy.rights(policy.features());
 
     assertThat(called)

@@ -73,7 +73,8 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
         """
         mixedInstancesPolicy: {overrides: [{instanceType: c5.large}, {instanceType: r5.large}],
           instancesDistribution: {onDemandBaseCapacity: 1, onDemandPercentageAboveBaseCapacity: 0,
-            spotAllocationStrategy: capacity-optimized}}""");
+            spotAllocationStrategy: capacity-optimized}}\
+        """);
     scale(2);
     assertThat(instances()).containsExactlyInAnyOrder("c5.large null", "c5.large spot");
     assertThat(group().mixedInstancesPolicy().instancesDistribution().spotAllocationStrategy())
@@ -124,11 +125,8 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
     assertThat(first.lifecycleStateAsString()).isEqualTo("Pending:Wait");
     complete("start", first.instanceId());
     scaling()
-        .putLifecycleHook(
-            r ->
-                r.autoScalingGroupName(name)
-                    .lifecycleHookName("theirs")
-                    .lifecycleTransition(LAUNCHING))
+        .putLifecycleHook(r ->
+            r.autoScalingGroupName(name).lifecycleHookName("theirs").lifecycleTransition(LAUNCHING))
         .join();
     assertThat(hooks())
         .extracting(
@@ -261,12 +259,11 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
 
   private void awaitBooted(int count) {
     await()
-        .until(
-            () ->
-                cloud.simulator().machines().all().stream()
-                        .filter(machine -> machine.files().exists("/etc/booted"))
-                        .count()
-                    >= count);
+        .until(() ->
+            cloud.simulator().machines().all().stream()
+                    .filter(machine -> machine.files().exists("/etc/booted"))
+                    .count()
+                >= count);
   }
 
   /** The type and market of each instance. */
@@ -302,12 +299,11 @@ class AwsPoolOptionsTest extends OnSimulator<AwsIgnitionFixture> {
   private void complete(String hook, String instance) {
     String name = group().autoScalingGroupName();
     scaling()
-        .completeLifecycleAction(
-            r ->
-                r.autoScalingGroupName(name)
-                    .lifecycleHookName(hook)
-                    .instanceId(instance)
-                    .lifecycleActionResult("CONTINUE"))
+        .completeLifecycleAction(r ->
+            r.autoScalingGroupName(name)
+                .lifecycleHookName(hook)
+                .instanceId(instance)
+                .lifecycleActionResult("CONTINUE"))
         .join();
   }
 

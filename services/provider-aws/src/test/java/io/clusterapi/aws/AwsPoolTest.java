@@ -80,7 +80,14 @@ class AwsPoolTest extends PoolContract<AwsFixture> {
     pool.untilRunning(1);
 
     Instance instance =
-        fixture.ec2(run).describeInstances().join().reservations().getFirst().instances().getFirst();
+        fixture
+            .ec2(run)
+            .describeInstances()
+            .join()
+            .reservations()
+            .getFirst()
+            .instances()
+            .getFirst();
     assertThat(instance.instanceLifecycleAsString()).isEqualTo("spot");
     assertThat(instance.tags()).anyMatch(tag -> tag.key().equals("cost"));
     assertThat(instance.securityGroups()).hasSize(2);
@@ -149,15 +156,13 @@ class AwsPoolTest extends PoolContract<AwsFixture> {
     String name = group().autoScalingGroupName();
     String template = group().launchTemplate().launchTemplateId();
     scaling()
-        .createOrUpdateTags(
-            r ->
-                r.tags(
-                    tag ->
-                        tag.resourceType("auto-scaling-group")
-                            .resourceId(name)
-                            .key("theirs")
-                            .value("1")
-                            .propagateAtLaunch(false)))
+        .createOrUpdateTags(r ->
+            r.tags(tag ->
+                tag.resourceType("auto-scaling-group")
+                    .resourceId(name)
+                    .key("theirs")
+                    .value("1")
+                    .propagateAtLaunch(false)))
         .join();
     fixture
         .ec2(run)
@@ -183,11 +188,8 @@ class AwsPoolTest extends PoolContract<AwsFixture> {
             .map(tag -> tag.key() + "=" + tag.value())
             .toList();
     assertThat(List.of(ofGroup, ofTemplate))
-        .allSatisfy(
-            tags ->
-                assertThat(tags)
-                    .contains("stage=two", "new=1", "theirs=1")
-                    .doesNotContain("old=1"));
+        .allSatisfy(tags ->
+            assertThat(tags).contains("stage=two", "new=1", "theirs=1").doesNotContain("old=1"));
     assertThat(pool.outdated()).isEmpty();
   }
 

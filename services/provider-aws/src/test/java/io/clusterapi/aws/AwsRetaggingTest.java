@@ -53,13 +53,12 @@ class AwsRetaggingTest extends OnSimulator<AwsFixture> {
         .contains("vpc", "subnet", "igw", "eigw", "eipalloc", "nat", "rtb", "sg", "i", "vol", "eni")
         .contains(balancer.equals("nlb") ? "arn" : "demo");
     assertThat(found)
-        .allSatisfy(
-            (id, tags) ->
-                assertThat(tags)
-                    .as(id)
-                    .containsEntry("stage", "two")
-                    .containsEntry("cost", "7")
-                    .doesNotContainKey("team"));
+        .allSatisfy((id, tags) ->
+            assertThat(tags)
+                .as(id)
+                .containsEntry("stage", "two")
+                .containsEntry("cost", "7")
+                .doesNotContainKey("team"));
     assertThat(found.get(vpc)).containsEntry("audit", "yes");
     run.delete();
   }
@@ -71,11 +70,10 @@ class AwsRetaggingTest extends OnSimulator<AwsFixture> {
         .ec2(run)
         .describeTagsPaginator()
         .tags()
-        .subscribe(
-            tag ->
-                found
-                    .computeIfAbsent(tag.resourceId(), _ -> new HashMap<>())
-                    .put(tag.key(), tag.value()))
+        .subscribe(tag ->
+            found
+                .computeIfAbsent(tag.resourceId(), _ -> new HashMap<>())
+                .put(tag.key(), tag.value()))
         .join();
     found.values().removeIf(tags -> !tags.containsKey(AwsTags.OWNER_UID));
     for (PartState part : run.clusterParts().values()) {

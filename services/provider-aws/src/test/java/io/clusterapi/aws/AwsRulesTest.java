@@ -125,11 +125,10 @@ class AwsRulesTest extends OnSimulator<AwsFixture> {
     ProviderRun run = provisioned(cluster, AwsFixture.template());
 
     assertThat(run.object(AWSCluster.class, AwsFixture.NAME).getStatus().networkStatus.apiServerElb)
-        .satisfies(
-            shown -> {
-              assertThat(shown.subnetIds).hasSize(2).isSubsetOf(open);
-              assertThat(shown.availabilityZones).containsExactly("eu-central-1a", "eu-central-1b");
-            });
+        .satisfies(shown -> {
+          assertThat(shown.subnetIds).hasSize(2).isSubsetOf(open);
+          assertThat(shown.availabilityZones).containsExactly("eu-central-1a", "eu-central-1b");
+        });
     assertThat(run.cluster().getFailureDomains())
         .extracting(FailureDomain::getName, FailureDomain::getControlPlane)
         .containsExactlyInAnyOrder(tuple("eu-central-1b", true), tuple("eu-central-1c", false));
@@ -200,11 +199,10 @@ class AwsRulesTest extends OnSimulator<AwsFixture> {
     run.until("it runs", () -> run.provisioned("w-0"));
     assertThat(ec2(AwsFixture.ACCOUNT).describeVolumes().join().volumes())
         .singleElement()
-        .satisfies(
-            volume -> {
-              assertThat(volume.encrypted()).isTrue();
-              assertThat(volume.kmsKeyId()).isEqualTo("alias/disks");
-            });
+        .satisfies(volume -> {
+          assertThat(volume.encrypted()).isTrue();
+          assertThat(volume.kmsKeyId()).isEqualTo("alias/disks");
+        });
     run.delete();
   }
 
@@ -226,7 +224,13 @@ class AwsRulesTest extends OnSimulator<AwsFixture> {
             .groupId();
     run.until("it runs", () -> run.provisioned("w-0"));
     var instance =
-        ec2(AwsFixture.ACCOUNT).describeInstances().join().reservations().getFirst().instances().getFirst();
+        ec2(AwsFixture.ACCOUNT)
+            .describeInstances()
+            .join()
+            .reservations()
+            .getFirst()
+            .instances()
+            .getFirst();
     assertThat(instance.subnetId())
         .isEqualTo(run.clusterParts().get(PartKinds.subnet(false, "eu-central-1b")).id());
     assertThat(instance.securityGroups()).extracting(group -> group.groupId()).contains(office);
@@ -281,12 +285,11 @@ class AwsRulesTest extends OnSimulator<AwsFixture> {
     cluster.getSpec().network.vpc.id = vpc;
     cluster.getSpec().network.subnets =
         Stream.concat(open.stream(), closed.stream())
-            .map(
-                id -> {
-                  NetworkSpec.SubnetSpec subnet = new NetworkSpec.SubnetSpec();
-                  subnet.id = id;
-                  return subnet;
-                })
+            .map(id -> {
+              NetworkSpec.SubnetSpec subnet = new NetworkSpec.SubnetSpec();
+              subnet.id = id;
+              return subnet;
+            })
             .toList();
   }
 
@@ -310,11 +313,10 @@ class AwsRulesTest extends OnSimulator<AwsFixture> {
 
   private String subnet(String vpc, int block, String zone) {
     return ec2(AwsFixture.ACCOUNT)
-        .createSubnet(
-            r ->
-                r.vpcId(vpc)
-                    .cidrBlock("10.9.%d.0/24".formatted(block))
-                    .availabilityZone("eu-central-1" + zone))
+        .createSubnet(r ->
+            r.vpcId(vpc)
+                .cidrBlock("10.9.%d.0/24".formatted(block))
+                .availabilityZone("eu-central-1" + zone))
         .join()
         .subnet()
         .subnetId();

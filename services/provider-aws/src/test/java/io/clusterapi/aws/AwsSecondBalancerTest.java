@@ -39,7 +39,8 @@ class AwsSecondBalancerTest extends OnSimulator<AwsFixture> {
     run.provision("cp-1", true, "");
     second.awaitTargets(6443, "cp-0", "cp-1");
 
-    var made = elb().describeLoadBalancers(r -> r.names("second")).join().loadBalancers().getFirst();
+    var made =
+        elb().describeLoadBalancers(r -> r.names("second")).join().loadBalancers().getFirst();
     assertThat(made.schemeAsString()).isEqualTo(scheme).isEqualTo(second.status().scheme);
     assertThat(made.securityGroups()).containsExactly(id("group-apiserver-lb"));
     assertThat(made.availabilityZones().stream().map(zone -> zone.subnetId()))
@@ -124,12 +125,11 @@ class AwsSecondBalancerTest extends OnSimulator<AwsFixture> {
     start(NLB, null);
     run.create();
     elb()
-        .createLoadBalancer(
-            r ->
-                r.name("second")
-                    .type("network")
-                    .scheme("internal")
-                    .subnets(id("subnet-private-" + AwsFixture.ZONE)))
+        .createLoadBalancer(r ->
+            r.name("second")
+                .type("network")
+                .scheme("internal")
+                .subnets(id("subnet-private-" + AwsFixture.ZONE)))
         .join();
 
     second.declare("{name: second}");

@@ -82,19 +82,18 @@ class AwsTokensTest extends OnSimulator<AwsFixture> {
             .imageId();
     String subnet = run.clusterParts().get("subnet-private-" + AwsFixture.ZONE).id();
     return ec2()
-        .runInstances(
-            r ->
-                r.clientToken(ChildNames.token(uid, PartKinds.KEY_INSTANCE, "0"))
-                    .imageId(image)
-                    .subnetId(subnet)
-                    .instanceType("t3.large")
-                    .minCount(1)
-                    .maxCount(1)
-                    .tagSpecifications(
-                        TagSpecification.builder()
-                            .resourceType(ResourceType.INSTANCE)
-                            .tags(tags)
-                            .build()))
+        .runInstances(r ->
+            r.clientToken(ChildNames.token(uid, PartKinds.KEY_INSTANCE, "0"))
+                .imageId(image)
+                .subnetId(subnet)
+                .instanceType("t3.large")
+                .minCount(1)
+                .maxCount(1)
+                .tagSpecifications(
+                    TagSpecification.builder()
+                        .resourceType(ResourceType.INSTANCE)
+                        .tags(tags)
+                        .build()))
         .join()
         .instances()
         .getFirst()

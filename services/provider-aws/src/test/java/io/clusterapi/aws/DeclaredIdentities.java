@@ -46,14 +46,11 @@ final class DeclaredIdentities implements IdentitySource {
     return Uni.createFrom()
         .item(() -> Optional.ofNullable(roles.get(roleIdentity)))
         .emitOn(reader)
-        .map(
-            found ->
-                found.orElseThrow(
-                    () ->
-                        OperationFailure.throttled(
-                            "CredentialsNotFound",
-                            "AWSClusterRoleIdentity %s does not exist: create it"
-                                .formatted(roleIdentity),
-                            CALL_TIMEOUT)));
+        .map(found ->
+            found.orElseThrow(() ->
+                OperationFailure.throttled(
+                    "CredentialsNotFound",
+                    "AWSClusterRoleIdentity %s does not exist: create it".formatted(roleIdentity),
+                    CALL_TIMEOUT)));
   }
 }

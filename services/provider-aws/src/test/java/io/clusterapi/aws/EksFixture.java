@@ -130,11 +130,11 @@ class EksFixture extends AwsFixture {
         controlPlane(
             name,
             """
-        associateOIDCProvider: true, addons: [{name: vpc-cni, version: v1.19.2-eksbuild.1}],
-        accessConfig: {authenticationMode: api_and_config_map},
-        podIdentityAssociations: [{serviceAccountName: app, roleARN: "%s"}],
-        accessEntries: [{principalARN: "%s", accessPolicies: [{policyARN: "%s", accessScope: {type: cluster}}]}]
-        """
+            associateOIDCProvider: true, addons: [{name: vpc-cni, version: v1.19.2-eksbuild.1}],
+            accessConfig: {authenticationMode: api_and_config_map},
+            podIdentityAssociations: [{serviceAccountName: app, roleARN: "%s"}],
+            accessEntries: [{principalARN: "%s", accessPolicies: [{policyARN: "%s", accessScope: {type: cluster}}]}]
+            """
                 .formatted(POD_ROLE, ADMIN, ADMIN_POLICY)),
         template());
   }
@@ -182,11 +182,9 @@ class EksFixture extends AwsFixture {
             "the public ranges of the endpoint",
             run ->
                 eks(run)
-                    .updateClusterConfig(
-                        r ->
-                            r.name("default_demo")
-                                .resourcesVpcConfig(
-                                    access -> access.publicAccessCidrs("192.0.2.0/24")))
+                    .updateClusterConfig(r ->
+                        r.name("default_demo")
+                            .resourcesVpcConfig(access -> access.publicAccessCidrs("192.0.2.0/24")))
                     .join(),
             run ->
                 run.surroundings()
@@ -226,11 +224,9 @@ class EksFixture extends AwsFixture {
         .secret("default", name)
         .await()
         .indefinitely()
-        .map(
-            found ->
-                new String(
-                    Base64.getDecoder().decode(found.getData().get("value")),
-                    StandardCharsets.UTF_8));
+        .map(found ->
+            new String(
+                Base64.getDecoder().decode(found.getData().get("value")), StandardCharsets.UTF_8));
   }
 
   static KubernetesClient connect(String kubeconfig) {

@@ -48,9 +48,8 @@ class EksNodeRoleTest extends OnSimulator<NodeGroupFixture> {
 
   private static void addAndDeleteNodeGroup(ProviderRun run) {
     PoolRun group = new PoolRun(run, NodeGroupFixture.nodeGroup("group", "roleName: " + NAME));
-    group.change(
-        request ->
-            request.setCapacity(1).setLaunch(PoolLaunch.newBuilder().setVersion(VERSION).build()));
+    group.change(request ->
+        request.setCapacity(1).setLaunch(PoolLaunch.newBuilder().setVersion(VERSION).build()));
     group.untilRunning(1);
     group.change(request -> request.setDiscarded(true));
     run.until(
@@ -76,14 +75,13 @@ class EksNodeRoleTest extends OnSimulator<NodeGroupFixture> {
         .stream()
         .filter(ROLE::equals)
         .findFirst()
-        .map(
-            role ->
-                fixture
-                    .eks(run)
-                    .describeAccessEntry(r -> r.clusterName(CLUSTER).principalArn(role))
-                    .join()
-                    .accessEntry()
-                    .type());
+        .map(role ->
+            fixture
+                .eks(run)
+                .describeAccessEntry(r -> r.clusterName(CLUSTER).principalArn(role))
+                .join()
+                .accessEntry()
+                .type());
   }
 
   @Test

@@ -122,9 +122,9 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
             "{\"public\":true,\"private\":true,\"publicCIDRs\":[\"192.0.2.0/24\"]}",
             "oidcIdentityProviderConfig",
             """
- {"identityProviderConfigName":"a","issuerUrl":"https://a.example","clientId":"a","usernameClaim":"a","usernamePrefix":"a",
-  "groupsClaim":"a","groupsPrefix":"a","requiredClaims":{"a":"b"},"tags":{"a":"b"}}
- """,
+            {"identityProviderConfigName":"a","issuerUrl":"https://a.example","clientId":"a","usernameClaim":"a","usernamePrefix":"a",
+             "groupsClaim":"a","groupsPrefix":"a","requiredClaims":{"a":"b"},"tags":{"a":"b"}}
+            """,
             "podIdentityAssociations",
             """
             [{"serviceAccountNamespace":"a","serviceAccountName":"a","roleARN":"%s","targetRoleARN":"%s"}]
@@ -136,9 +136,8 @@ class EksOptionalFieldsTest extends OptionalFieldsContract {
               "accessPolicies":[{"policyARN":"%s","accessScope":{"type":"namespace","namespaces":["a"]}}]}]
             """
                 .formatted(EksFixture.ADMIN, EksFixture.ADMIN_POLICY))
-        .forEach(
-            (field, json) ->
-                values.put("AWSManagedControlPlaneTemplate spec.template.spec." + field, json));
+        .forEach((field, json) ->
+            values.put("AWSManagedControlPlaneTemplate spec.template.spec." + field, json));
     Map.of(
             "featureGates",
             "{\"FastImagePull\":true}",

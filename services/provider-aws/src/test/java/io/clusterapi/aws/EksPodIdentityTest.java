@@ -128,13 +128,12 @@ class EksPodIdentityTest extends OnEks {
     String other = createRole("other");
     fixture
         .eks(run)
-        .createPodIdentityAssociation(
-            r ->
-                r.clusterName(NAME)
-                    .namespace("default")
-                    .serviceAccount("app")
-                    .roleArn(other)
-                    .tags(Map.of("kubernetes.io/cluster/" + NAME, "owned")))
+        .createPodIdentityAssociation(r ->
+            r.clusterName(NAME)
+                .namespace("default")
+                .serviceAccount("app")
+                .roleArn(other)
+                .tags(Map.of("kubernetes.io/cluster/" + NAME, "owned")))
         .join();
     List<PodIdentityAssociation> before = list(run);
 

@@ -94,11 +94,8 @@ class EksRolePoliciesTest extends OnSimulator<NodeGroupFixture> {
 
   private static PoolRun start(ProviderRun run, String name, String spec) {
     PoolRun group = new PoolRun(run, NodeGroupFixture.nodeGroup(name, spec));
-    group.change(
-        request ->
-            request
-                .setCapacity(1)
-                .setLaunch(PoolLaunch.newBuilder().setVersion("v1.35.3").build()));
+    group.change(request ->
+        request.setCapacity(1).setLaunch(PoolLaunch.newBuilder().setVersion("v1.35.3").build()));
     return group;
   }
 

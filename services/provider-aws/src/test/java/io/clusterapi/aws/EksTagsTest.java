@@ -45,18 +45,14 @@ class EksTagsTest extends OnSimulator<NodeGroupFixture> {
     // The role of its instances gets an access entry.
     new PoolRun(run, AwsFixture.pool("pool"));
     PoolRun group = new PoolRun(run, NodeGroupFixture.nodeGroup("group", ""));
-    group.change(
-        request ->
-            request
-                .setCapacity(1)
-                .setLaunch(PoolLaunch.newBuilder().setVersion("v1.35.3").build()));
+    group.change(request ->
+        request.setCapacity(1).setLaunch(PoolLaunch.newBuilder().setVersion("v1.35.3").build()));
     group.untilRunning(1);
     run.until("the profile is ready", () -> NodeGroupFixture.isReady(run, "pods"));
     settle(run);
     assertThat(readAll(run))
-        .allSatisfy(
-            (resource, tags) ->
-                assertThat(tags).as(resource).containsEntry("stage", "one").containsKey("old"));
+        .allSatisfy((resource, tags) ->
+            assertThat(tags).as(resource).containsEntry("stage", "one").containsKey("old"));
     fixture
         .eks(run)
         .tagResource(r -> r.resourceArn(fixture.describe(run).arn()).tags(Map.of("theirs", "x")))
@@ -64,15 +60,13 @@ class EksTagsTest extends OnSimulator<NodeGroupFixture> {
     String scalingGroup = scalingGroup(run);
     clients()
         .autoScaling(AwsFixture.ACCOUNT)
-        .createOrUpdateTags(
-            r ->
-                r.tags(
-                    tag ->
-                        tag.resourceType("auto-scaling-group")
-                            .resourceId(scalingGroup)
-                            .key("theirs")
-                            .value("x")
-                            .propagateAtLaunch(false)))
+        .createOrUpdateTags(r ->
+            r.tags(tag ->
+                tag.resourceType("auto-scaling-group")
+                    .resourceId(scalingGroup)
+                    .key("theirs")
+                    .value("x")
+                    .propagateAtLaunch(false)))
         .join();
 
     edit(run, SPEC.formatted("{stage: two}", EksFixture.ADMIN), "v1.35.3");
@@ -80,12 +74,11 @@ class EksTagsTest extends OnSimulator<NodeGroupFixture> {
 
     Map<String, Map<String, String>> found = readAll(run);
     assertThat(found)
-        .allSatisfy(
-            (resource, tags) ->
-                assertThat(tags)
-                    .as(resource)
-                    .containsEntry("stage", "two")
-                    .doesNotContainKeys("old", "older"));
+        .allSatisfy((resource, tags) ->
+            assertThat(tags)
+                .as(resource)
+                .containsEntry("stage", "two")
+                .doesNotContainKeys("old", "older"));
     assertThat(found.get("cluster")).containsKey("theirs");
     assertThat(found.get("scaling group"))
         .containsKey("theirs")

@@ -51,9 +51,9 @@ class EksTest extends OnEks {
     ProviderRun run =
         ready(
             """
-        iamAuthenticatorConfig: {mapRoles: [{rolearn: "%s", username: ops, groups: [ops]}]},
-        vpcCni: {env: [{name: ENABLE_PREFIX_DELEGATION, value: "true"}]}, kubeProxy: {disable: true}
-        """
+            iamAuthenticatorConfig: {mapRoles: [{rolearn: "%s", username: ops, groups: [ops]}]},
+            vpcCni: {env: [{name: ENABLE_PREFIX_DELEGATION, value: "true"}]}, kubeProxy: {disable: true}
+            """
                 .formatted(EksFixture.ADMIN));
     run.snapshot()
         .add(
@@ -62,9 +62,8 @@ class EksTest extends OnEks {
                 "pool",
                 "{kubelet: {flags: [--node-labels=team=a]}, preNodeadmCommands: [echo hello]}"));
     PoolRun pool = new PoolRun(run, AwsFixture.pool("pool"));
-    pool.change(
-        request ->
-            request.setBootstrapRef(new Reference(Groups.BOOTSTRAP, "NodeadmConfig", "pool")));
+    pool.change(request ->
+        request.setBootstrapRef(new Reference(Groups.BOOTSTRAP, "NodeadmConfig", "pool")));
     run.until("the data exists", () -> dataSecret(run) != null);
     String data = dataSecret(run);
     pool.change(
@@ -126,9 +125,8 @@ class EksTest extends OnEks {
                 "pool",
                 "{users: [{name: ops, passwdFrom: {secret: {name: login, key: hash}}}]}"));
     PoolRun pool = new PoolRun(run, AwsFixture.pool("pool"));
-    pool.change(
-        request ->
-            request.setBootstrapRef(new Reference(Groups.BOOTSTRAP, "NodeadmConfig", "pool")));
+    pool.change(request ->
+        request.setBootstrapRef(new Reference(Groups.BOOTSTRAP, "NodeadmConfig", "pool")));
     run.until("the data exists", () -> dataSecret(run) != null);
     String data = dataSecret(run);
     pool.change(
@@ -138,12 +136,11 @@ class EksTest extends OnEks {
 
     run.surroundings().secrets().put("default", "login", Map.of("hash", "rotated-hash"));
     pool.change(request -> request.setLaunch(new PoolLaunch("v1.35.3", data, "restarted")));
-    run.beforeEachAct(
-        () -> {
-          if (pool.parts().part(PartKinds.KEY_LAUNCH_TEMPLATE).orElseThrow().serial() > template) {
-            assertThat(secret(run, data).orElseThrow()).contains("rotated-hash");
-          }
-        });
+    run.beforeEachAct(() -> {
+      if (pool.parts().part(PartKinds.KEY_LAUNCH_TEMPLATE).orElseThrow().serial() > template) {
+        assertThat(secret(run, data).orElseThrow()).contains("rotated-hash");
+      }
+    });
     run.until("the instance is outdated", () -> !pool.outdated().isEmpty());
     run.beforeEachAct(() -> {});
 
@@ -238,20 +235,18 @@ class EksTest extends OnEks {
         .filteredOn(entry -> entry.type().matches("eks-(cluster|addon)"))
         .hasSize(2)
         .allSatisfy(entry -> assertThat(entry.token()).hasSizeBetween(33, 64));
-    assertThatThrownBy(
-            () ->
-                fixture
-                    .eks(run)
-                    .createCluster(r -> r.name("other").clientRequestToken(tooShort))
-                    .join())
+    assertThatThrownBy(() ->
+            fixture
+                .eks(run)
+                .createCluster(r -> r.name("other").clientRequestToken(tooShort))
+                .join())
         .hasMessageContaining("between 33 and 126");
-    assertThatThrownBy(
-            () ->
-                fixture
-                    .eks(run)
-                    .updateClusterVersion(
-                        r -> r.name(NAME).version("1.36").clientRequestToken(tooShort))
-                    .join())
+    assertThatThrownBy(() ->
+            fixture
+                .eks(run)
+                .updateClusterVersion(
+                    r -> r.name(NAME).version("1.36").clientRequestToken(tooShort))
+                .join())
         .hasMessageContaining("between 33 and 126");
   }
 
@@ -282,10 +277,8 @@ class EksTest extends OnEks {
     assertThat(fixture.describe(run).endpoint())
         .startsWith(infrastructure.getControlPlaneEndpoint().getHost());
     assertThat(infrastructure.getConditions())
-        .anyMatch(
-            condition ->
-                condition.getType().equals("Ready")
-                    && condition.getStatus() == ConditionStatus.TRUE);
+        .anyMatch(condition ->
+            condition.getType().equals("Ready") && condition.getStatus() == ConditionStatus.TRUE);
     run.delete();
     assertThat(run.snapshot().views(InfraClusterObserved.class)).isEmpty();
   }
@@ -326,10 +319,9 @@ class EksTest extends OnEks {
     return EksPublishing.rows().stream()
         .filter(row -> row.type().isInstance(object))
         .map(row -> ((Published<HasMetadata>) row).observed().map(object, meta, List.of()))
-        .flatMap(
-            state ->
-                Stream.ofNullable(
-                    (Endpoint) state.get(state.getSchema().getField("controlPlaneEndpoint").pos())))
+        .flatMap(state ->
+            Stream.ofNullable(
+                (Endpoint) state.get(state.getSchema().getField("controlPlaneEndpoint").pos())))
         .map(Endpoint::getHost)
         .findFirst();
   }
@@ -364,10 +356,8 @@ class EksTest extends OnEks {
   private OidcIdentityProviderConfig describeIssuer(ProviderRun run) {
     return fixture
         .eks(run)
-        .describeIdentityProviderConfig(
-            r ->
-                r.clusterName(NAME)
-                    .identityProviderConfig(config -> config.type("oidc").name("staff")))
+        .describeIdentityProviderConfig(r ->
+            r.clusterName(NAME).identityProviderConfig(config -> config.type("oidc").name("staff")))
         .join()
         .identityProviderConfig()
         .oidc();

@@ -56,7 +56,8 @@ class EksUpdatesTest extends OnEks {
     assertThat(cluster.version()).isEqualTo("1.36");
     assertThat(cluster.accessConfig().authenticationModeAsString()).isEqualTo("API");
     assertThat(cluster.resourcesVpcConfig().publicAccessCidrs()).containsExactly("192.0.2.0/24");
-    assertThat(cluster.logging().clusterLogging().getFirst().typesAsStrings()).containsExactly("audit");
+    assertThat(cluster.logging().clusterLogging().getFirst().typesAsStrings())
+        .containsExactly("audit");
     assertThat(cluster.encryptionConfig()).hasSize(1);
     assertThat(cluster.upgradePolicy().supportTypeAsString()).isEqualTo("STANDARD");
     assertThat(cluster.tags())

@@ -51,12 +51,11 @@ final class Moto implements AutoCloseable {
   static Optional<Path> findProgram() {
     return Optional.ofNullable(System.getProperty("capi.test.moto"))
         .map(Path::of)
-        .or(
-            () ->
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                    .map(folder -> Path.of(folder, "moto_server"))
-                    .filter(Files::isExecutable)
-                    .findFirst());
+        .or(() ->
+            Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .map(folder -> Path.of(folder, "moto_server"))
+                .filter(Files::isExecutable)
+                .findFirst());
   }
 
   URI awaitAddress() {

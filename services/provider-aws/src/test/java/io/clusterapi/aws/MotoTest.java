@@ -196,7 +196,8 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
         """
         subnets: [{filters: [{name: 'tag:kubernetes.io/role/elb', values: ['1']}]}],
         mixedInstancesPolicy: {}, additionalTags: {old: a},
-        lifecycleHooks: [{name: end, lifecycleTransition: 'autoscaling:EC2_INSTANCE_TERMINATING'}]""";
+        lifecycleHooks: [{name: end, lifecycleTransition: 'autoscaling:EC2_INSTANCE_TERMINATING'}]\
+        """;
     PoolRun pool =
         new PoolRun(
             run, EksFixture.admit(AWSMachinePool.class, "workers", plain.formatted(options)));
@@ -314,8 +315,7 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
         "the policy has changed",
         () ->
             s3.getBucketPolicy(r -> r.bucket(bucket))
-                .handle(
-                    (answer, _) -> answer != null && answer.policy().contains("role/others"))
+                .handle((answer, _) -> answer != null && answer.policy().contains("role/others"))
                 .join());
     allowPlainHttp();
     run.delete();
@@ -335,10 +335,9 @@ class MotoTest extends OnSimulator<MotoTest.Fixture> {
     for (String role : List.of("eks-controlplane", "eks-nodegroup", "eks-fargate")) {
       aws()
           .iam(AwsFixture.ACCOUNT)
-          .createRole(
-              r ->
-                  r.roleName(role + ".cluster-api-provider-aws.sigs.k8s.io")
-                      .assumeRolePolicyDocument("{}"))
+          .createRole(r ->
+              r.roleName(role + ".cluster-api-provider-aws.sigs.k8s.io")
+                  .assumeRolePolicyDocument("{}"))
           .join();
     }
     ProviderRun run =

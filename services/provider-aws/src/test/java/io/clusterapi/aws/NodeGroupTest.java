@@ -33,12 +33,11 @@ class NodeGroupTest extends PoolContract<NodeGroupFixture> {
     PoolRun pool = new PoolRun(run, fixture.declarePool("workers"));
     Consumer<String> release =
         settings ->
-            pool.change(
-                request ->
-                    request.setMeta(
-                        Meta.newBuilder(request.getMeta())
-                            .setAnnotations(Map.of(PoolSettings.RELEASED, settings))
-                            .build()));
+            pool.change(request ->
+                request.setMeta(
+                    Meta.newBuilder(request.getMeta())
+                        .setAnnotations(Map.of(PoolSettings.RELEASED, settings))
+                        .build()));
     Supplier<PoolSettings> reported =
         () -> PoolSettings.of(pool.report().orElseThrow().getMeta().getAnnotations()).orElseThrow();
     release.accept("");

@@ -45,12 +45,11 @@ class ServiceModelsTest extends OnSimulator<AwsFixture> {
         "AutoScalingGroupNames[] must match");
     assertRefused(
         aws.secrets(ACCOUNT)
-            .createSecret(
-                r ->
-                    r.name("one")
-                        .secretString("text")
-                        .description("d".repeat(2_049))
-                        .addReplicaRegions(replica -> replica.region("Mars"))),
+            .createSecret(r ->
+                r.name("one")
+                    .secretString("text")
+                    .description("d".repeat(2_049))
+                    .addReplicaRegions(replica -> replica.region("Mars"))),
         "Description must have a length of at most 2048",
         "AddReplicaRegions[].Region must match");
     assertRefused(

@@ -126,7 +126,8 @@ class SharedBucketTest extends OnSimulator<AwsIgnitionFixture> {
             .orElseThrow();
     String parameters =
         """
-        {"name":"%s","role":"owners","readers":{"node":["second"]},"tags":{"Name":"second"},"prefix":"namespaces/%s/"}"""
+        {"name":"%s","role":"owners","readers":{"node":["second"]},"tags":{"Name":"second"},"prefix":"namespaces/%s/"}\
+        """
             .formatted(BUCKET, namespace);
     PartOwner owner = new PartOwner(uid, "AWSCluster", namespace, "second", "second");
     PartTry attempt =
@@ -159,11 +160,10 @@ class SharedBucketTest extends OnSimulator<AwsIgnitionFixture> {
         .path("Statement")
         .valueStream()
         .filter(statement -> statement.path("Effect").asText().equals("Allow"))
-        .map(
-            statement ->
-                statement.at("/Principal/AWS").asText().replaceFirst(".*:role/", "")
-                    + " "
-                    + statement.path("Resource").asText().replaceFirst("[^/]*/", ""))
+        .map(statement ->
+            statement.at("/Principal/AWS").asText().replaceFirst(".*:role/", "")
+                + " "
+                + statement.path("Resource").asText().replaceFirst("[^/]*/", ""))
         .toList();
   }
 

@@ -22,20 +22,16 @@ class SimulatedRefusalsTest extends OnSimulator<AwsFixture> {
   @Test
   void s3ChecksLocationsPoliciesTagsAndTokens() {
     var s3 = aws().s3(AwsFixture.ACCOUNT);
-    s3.createBucket(
-            r ->
-                r.bucket("demo")
-                    .createBucketConfiguration(c -> c.locationConstraint("eu-central-1")))
+    s3.createBucket(r ->
+            r.bucket("demo").createBucketConfiguration(c -> c.locationConstraint("eu-central-1")))
         .join();
 
     refused(
         "InvalidLocationConstraint",
         aws()
             .s3(AwsIdentity.of(AwsFixture.cluster().getSpec().identityRef).in("us-east-1"))
-            .createBucket(
-                r ->
-                    r.bucket("other")
-                        .createBucketConfiguration(c -> c.locationConstraint("moon"))));
+            .createBucket(r ->
+                r.bucket("other").createBucketConfiguration(c -> c.locationConstraint("moon"))));
     refused("MalformedPolicy", s3.putBucketPolicy(r -> r.bucket("demo").policy("{}")));
     refused("InvalidArgument", s3.listObjectsV2(r -> r.bucket("demo").continuationToken("")));
     for (Tag wrong : List.of(tag("team", "b"), tag("x,y", "z"), tag("x", "y,z"))) {

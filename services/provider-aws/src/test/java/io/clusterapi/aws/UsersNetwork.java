@@ -59,12 +59,11 @@ final class UsersNetwork {
 
   static List<SubnetSpec> entries(String... ids) {
     return Stream.of(ids)
-        .map(
-            id -> {
-              SubnetSpec entry = new SubnetSpec();
-              entry.id = id;
-              return entry;
-            })
+        .map(id -> {
+          SubnetSpec entry = new SubnetSpec();
+          entry.id = id;
+          return entry;
+        })
         .toList();
   }
 }

@@ -38,12 +38,11 @@ record WorkloadResources(AwsClients clients, ProviderRun run) {
   String group(String name, Map<String, String> tags) {
     return clients
         .ec2(AwsFixture.ACCOUNT)
-        .createSecurityGroup(
-            r ->
-                r.groupName(name)
-                    .description("Security group for Kubernetes ELB")
-                    .vpcId(vpc())
-                    .tagSpecifications(AwsCalls.tags(ResourceType.SECURITY_GROUP, tags)))
+        .createSecurityGroup(r ->
+            r.groupName(name)
+                .description("Security group for Kubernetes ELB")
+                .vpcId(vpc())
+                .tagSpecifications(AwsCalls.tags(ResourceType.SECURITY_GROUP, tags)))
         .join()
         .groupId();
   }
@@ -51,27 +50,23 @@ record WorkloadResources(AwsClients clients, ProviderRun run) {
   String classic(String name, String group, Map<String, String> tags) {
     clients
         .classic(AwsFixture.ACCOUNT)
-        .createLoadBalancer(
-            r ->
-                r.loadBalancerName(name)
-                    .subnets(subnet())
-                    .securityGroups(group)
-                    .listeners(
-                        l ->
-                            l.protocol("TCP")
-                                .loadBalancerPort(80)
-                                .instanceProtocol("TCP")
-                                .instancePort(30080))
-                    .tags(
-                        tags.entrySet().stream()
-                            .map(
-                                tag ->
-                                    software.amazon.awssdk.services.elasticloadbalancing.model.Tag
-                                        .builder()
-                                        .key(tag.getKey())
-                                        .value(tag.getValue())
-                                        .build())
-                            .toList()))
+        .createLoadBalancer(r ->
+            r.loadBalancerName(name)
+                .subnets(subnet())
+                .securityGroups(group)
+                .listeners(l ->
+                    l.protocol("TCP")
+                        .loadBalancerPort(80)
+                        .instanceProtocol("TCP")
+                        .instancePort(30080))
+                .tags(
+                    tags.entrySet().stream()
+                        .map(tag ->
+                            software.amazon.awssdk.services.elasticloadbalancing.model.Tag.builder()
+                                .key(tag.getKey())
+                                .value(tag.getValue())
+                                .build())
+                        .toList()))
         .join();
     return name;
   }
@@ -86,12 +81,11 @@ record WorkloadResources(AwsClients clients, ProviderRun run) {
             .getFirst()
             .loadBalancerArn();
     String targets = targetGroup(name, Map.of("team", "shop"));
-    v2().createListener(
-            r ->
-                r.loadBalancerArn(balancer)
-                    .protocol("TCP")
-                    .port(80)
-                    .defaultActions(a -> a.type("forward").targetGroupArn(targets)))
+    v2().createListener(r ->
+            r.loadBalancerArn(balancer)
+                .protocol("TCP")
+                .port(80)
+                .defaultActions(a -> a.type("forward").targetGroupArn(targets)))
         .join();
     return List.of(balancer, targets);
   }
@@ -126,11 +120,10 @@ record WorkloadResources(AwsClients clients, ProviderRun run) {
             "data");
     return clients
         .ec2(AwsFixture.ACCOUNT)
-        .createVolume(
-            r ->
-                r.availabilityZone(AwsFixture.ZONE)
-                    .size(100)
-                    .tagSpecifications(AwsCalls.tags(ResourceType.VOLUME, tags)))
+        .createVolume(r ->
+            r.availabilityZone(AwsFixture.ZONE)
+                .size(100)
+                .tagSpecifications(AwsCalls.tags(ResourceType.VOLUME, tags)))
         .join()
         .volumeId();
   }

@@ -100,9 +100,8 @@ public class AzureBeans {
         mapping.metadataEndpoint(),
         mapping
             .federatedTokenFile()
-            .or(
-                () ->
-                    Optional.ofNullable(System.getenv("AZURE_FEDERATED_TOKEN_FILE")).map(Path::of)),
+            .or(() ->
+                Optional.ofNullable(System.getenv("AZURE_FEDERATED_TOKEN_FILE")).map(Path::of)),
         mapping.callTimeout());
   }
 }

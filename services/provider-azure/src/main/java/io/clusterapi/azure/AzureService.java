@@ -167,11 +167,10 @@ public class AzureService
   /** The questions of a check, if the cluster is of AKS. */
   public Optional<Inquiry> findInquiry(CheckRequest request, ClusterSnapshot snapshot) {
     return poolControllers().stream()
-        .flatMap(
-            pools ->
-                pools instanceof AgentPoolController<?, ?> aks
-                    ? aks.findInquiry(request, snapshot).stream()
-                    : Stream.empty())
+        .flatMap(pools ->
+            pools instanceof AgentPoolController<?, ?> aks
+                ? aks.findInquiry(request, snapshot).stream()
+                : Stream.empty())
         .findFirst();
   }
 }

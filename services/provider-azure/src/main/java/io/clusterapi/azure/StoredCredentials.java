@@ -26,18 +26,16 @@ final class StoredCredentials implements Credentials {
   public Uni<AzureClusterIdentity> identity(String namespace, String name) {
     return store
         .find(Kinds.of(AzureClusterIdentity.class), namespace, name)
-        .map(
-            found ->
-                found
-                    .map(one -> Mapper.fromTree(one.object(), AzureClusterIdentity.class))
-                    .orElseThrow(
-                        () ->
-                            OperationFailure.throttled(
-                                    "CredentialsNotFound",
-                                    "AzureClusterIdentity %s/%s does not exist: apply it"
-                                        .formatted(namespace, name),
-                                    Duration.ofSeconds(10))
-                                .untilChangeOf(CredentialChanges.identity(name))));
+        .map(found ->
+            found
+                .map(one -> Mapper.fromTree(one.object(), AzureClusterIdentity.class))
+                .orElseThrow(() ->
+                    OperationFailure.throttled(
+                            "CredentialsNotFound",
+                            "AzureClusterIdentity %s/%s does not exist: apply it"
+                                .formatted(namespace, name),
+                            Duration.ofSeconds(10))
+                        .untilChangeOf(CredentialChanges.identity(name))));
   }
 
   @Override

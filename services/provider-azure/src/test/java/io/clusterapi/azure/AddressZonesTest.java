@@ -36,11 +36,11 @@ class AddressZonesTest extends OnSimulator<AzureFixture> {
     declare(
             "westeurope",
             """
-        'bastionSpec':{'azureBastion':{'publicIP':{'name':'door'}}},
-        'networkSpec':{'subnets':[
-         {'name':'a','role':'node','natGateway':{'name':'a','ip':{'name':'wide'}}},
-         {'name':'b','role':'node','natGateway':{'name':'b','zones':['2'],'ip':{'name':'narrow'}}}]}
-        """)
+            'bastionSpec':{'azureBastion':{'publicIP':{'name':'door'}}},
+            'networkSpec':{'subnets':[
+             {'name':'a','role':'node','natGateway':{'name':'a','ip':{'name':'wide'}}},
+             {'name':'b','role':'node','natGateway':{'name':'b','zones':['2'],'ip':{'name':'narrow'}}}]}
+            """)
         .create();
 
     assertThat(List.of(API, "door", "wide", "pip-w-0")).map(this::zones).containsOnly("123");

@@ -30,14 +30,13 @@ class AzureAnswersTest extends OnSimulator<AzureFixture> {
         "{\"location\":\"westeurope\",\"properties\":{\"publicIpAddresses\":[{\"id\":\"%s\"}]}}"
             .formatted(id(ArmType.PUBLIC_ADDRESS, "none"));
 
-    assertThatThrownBy(
-            () ->
-                AzureCalls.put(
-                    fixture.calls(),
-                    AzureFixture.ACCOUNT,
-                    ArmType.NAT_GATEWAY,
-                    id(ArmType.NAT_GATEWAY, "out"),
-                    gateway))
+    assertThatThrownBy(() ->
+            AzureCalls.put(
+                fixture.calls(),
+                AzureFixture.ACCOUNT,
+                ArmType.NAT_GATEWAY,
+                id(ArmType.NAT_GATEWAY, "out"),
+                gateway))
         .hasMessageContaining("publicIPAddresses/none not found")
         .matches(failure -> CloudException.is(failure, Category.NOT_YET));
   }

@@ -36,7 +36,8 @@ class AzureCapacityTest extends OnSimulator<AzureFixture> {
     assertThat(Mapper.toTree(template(run)).get("status"))
         .hasToString(
             """
-            {"capacity":{"cpu":"4","memory":"16384Mi"},"nodeInfo":{"architecture":"amd64","operatingSystem":"linux"}}""");
+            {"capacity":{"cpu":"4","memory":"16384Mi"},"nodeInfo":{"architecture":"amd64","operatingSystem":"linux"}}\
+            """);
     assertThat(run.clusterParts().values()).noneMatch(part -> part.kind().equals(Capacity.KIND));
   }
 

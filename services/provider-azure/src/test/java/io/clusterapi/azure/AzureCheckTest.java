@@ -90,11 +90,11 @@ Microsoft.Network/locations/usages/read | quota
       delimiter = '|',
       textBlock =
           """
-    vmSize: Standard_D4s_v9 | vmSize | does not offer | such as Standard_D4s_v5
-    vmSize: Standard_D2s_v6 | vmSize | generation V1 | such as Standard_D2s_v5
-    image: {computeGallery: {gallery: %s, name: capi-ubun2-2404, version: 1.35.99}} | image | does not exist | 1.35.23, 1.35.22
-    image: {computeGallery: {gallery: %s, name: capi-arm64, version: 1.35.7}} | vmSize | Arm64 | another size
-    """)
+          vmSize: Standard_D4s_v9 | vmSize | does not offer | such as Standard_D4s_v5
+          vmSize: Standard_D2s_v6 | vmSize | generation V1 | such as Standard_D2s_v5
+          image: {computeGallery: {gallery: %s, name: capi-ubun2-2404, version: 1.35.99}} | image | does not exist | 1.35.23, 1.35.22
+          image: {computeGallery: {gallery: %s, name: capi-arm64, version: 1.35.7}} | vmSize | Arm64 | another size
+          """)
   void anUnusableSizeOrImageGetsAlternatives(
       String patch, String field, String found, String advice) {
     List<Finding> findings =

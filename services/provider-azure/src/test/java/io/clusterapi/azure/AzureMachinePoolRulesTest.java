@@ -39,13 +39,12 @@ class AzureMachinePoolRulesTest {
     ObjectNode changed = stored.deepCopy();
     changed.withObject(parent).set(field, Mapper.json().readTree(value));
 
-    assertThatThrownBy(
-            () ->
-                Admission.admit(
-                    Kinds.of(AzureMachinePool.class),
-                    changed,
-                    Optional.of(stored),
-                    FieldValidation.STRICT))
+    assertThatThrownBy(() ->
+            Admission.admit(
+                Kinds.of(AzureMachinePool.class),
+                changed,
+                Optional.of(stored),
+                FieldValidation.STRICT))
         .hasMessageContaining(refusal);
   }
 }

@@ -350,11 +350,10 @@ class ClusterOnSimulatorTest extends OnSimulator<AzureFixture> {
         "the message appears",
         () ->
             run.snapshot().operations().values().stream()
-                .anyMatch(
-                    one ->
-                        one.problem()
-                            .map(problem -> problem.message().contains("AADSTS700016"))
-                            .orElse(false)));
+                .anyMatch(one ->
+                    one.problem()
+                        .map(problem -> problem.message().contains("AADSTS700016"))
+                        .orElse(false)));
     assertThat(run.snapshot().operations().toString()).doesNotContain("simulated-password");
     assertThat(live()).isEmpty();
   }

@@ -163,9 +163,9 @@ class DeclaredValuesTest extends OnSimulator<AzureFixture> {
     HasMetadata[] file =
         file(
             """
-        'cloudProviderConfigOverrides':{'backOffs':{'cloudProviderBackoffExponent':'1500m'},
-         'rateLimits':[{'name':'routeRateLimit','config':{'cloudProviderRateLimitQPS':7}}]}
-        """);
+            'cloudProviderConfigOverrides':{'backOffs':{'cloudProviderBackoffExponent':'1500m'},
+             'rateLimits':[{'name':'routeRateLimit','config':{'cloudProviderRateLimitQPS':7}}]}
+            """);
 
     JsonNode config =
         CloudConfig.of((AzureCluster) file[1], Optional.empty(), template(file), Parts.NONE);

@@ -164,8 +164,8 @@ class ExistingNetworkTest extends OnSimulator<AzureFixture> {
     ProviderRun run =
         declare(
             """
-        "networkSpec":{"subnets":[{"name":"a","role":"cluster","routeTable":{"name":"r","id":"%s"}}]}
-        """
+            "networkSpec":{"subnets":[{"name":"a","role":"cluster","routeTable":{"name":"r","id":"%s"}}]}
+            """
                 .formatted(other));
     untilReady(run);
     assertThat(network(run).subnets.getFirst().routeTable.id).isEqualTo(other);

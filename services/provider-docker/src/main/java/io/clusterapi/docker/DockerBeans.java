@@ -95,11 +95,10 @@ public class DockerBeans {
     return Subnet.parse(range)
         .filter(subnet -> subnet.prefix() >= LARGEST_RANGE)
         .filter(subnet -> subnet.prefix() <= Subnet.OF_A_CLUSTER)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "capi.docker.addresses is \"%s\": set it to an IPv4 range from /12 to /24"
-                        .formatted(range)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "capi.docker.addresses is \"%s\": set it to an IPv4 range from /12 to /24"
+                    .formatted(range)));
   }
 
   @Produces

@@ -27,8 +27,7 @@ class DockerCheckTest extends CheckContract<DockerFixture> {
         new DockerSettings(
             pull, "node:{version}", "haproxy:2", Subnet.parse("10.213.0.0/16").orElseThrow());
     return new CloudCheck(
-        new DockerCheck(),
-        (_, _) -> new DockerReader(fixture.engine(around), settings));
+        new DockerCheck(), (_, _) -> new DockerReader(fixture.engine(around), settings));
   }
 
   @ParameterizedTest

@@ -28,14 +28,11 @@ class DockerHostInventoryTest extends InventoryContract<DockerFixture> {
 
     assertThat(hostInventory.list(Engine.ACCOUNT))
         .singleElement()
-        .satisfies(
-            found -> {
-              assertThat(found.cluster().toString()).isEqualTo(run.snapshot().key().toString());
-              assertThat(found.mark()).isEqualTo(run.clusterObject().getMetadata().getUid());
-              assertThat(run.clusterParts().values())
-                  .extracting(PartState::id)
-                  .contains(found.id());
-            });
+        .satisfies(found -> {
+          assertThat(found.cluster().toString()).isEqualTo(run.snapshot().key().toString());
+          assertThat(found.mark()).isEqualTo(run.clusterObject().getMetadata().getUid());
+          assertThat(run.clusterParts().values()).extracting(PartState::id).contains(found.id());
+        });
     run.delete();
     assertThat(hostInventory.list(Engine.ACCOUNT)).isEmpty();
   }

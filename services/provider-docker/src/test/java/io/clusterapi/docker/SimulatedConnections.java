@@ -37,9 +37,8 @@ class SimulatedConnections implements Connections {
         ? Uni.createFrom().item(false)
         : engine
             .listContainers("io.clusterapi.role")
-            .map(
-                all ->
-                    all.stream()
-                        .anyMatch(one -> one.findValuesAsText("PublicPort").contains("" + port)));
+            .map(all ->
+                all.stream()
+                    .anyMatch(one -> one.findValuesAsText("PublicPort").contains("" + port)));
   }
 }

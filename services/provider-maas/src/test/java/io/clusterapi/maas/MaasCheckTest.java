@@ -82,9 +82,8 @@ class MaasCheckTest extends CheckContract<MaasFixture> {
     fixture.useKey(MaasCloud.FOREIGN_API_KEY);
     assertThat(check())
         .singleElement()
-        .satisfies(
-            finding ->
-                assertThat(finding.found()).contains("someone-else is not an administrator"));
+        .satisfies(finding ->
+            assertThat(finding.found()).contains("someone-else is not an administrator"));
     assertThat(check("MaasCluster", "controlPlaneEndpoint: {host: api.example.org, port: 443}"))
         .isEmpty();
   }

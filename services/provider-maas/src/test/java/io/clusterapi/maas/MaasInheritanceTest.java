@@ -51,12 +51,8 @@ class MaasInheritanceTest extends InheritanceContract<MaasFixture> {
         "POST",
         "machines/" + id + "/?op=deploy",
         "osystem=custom&distro_series=ubuntu-2404-kube-v1.35.3");
-    await(
-        () ->
-            call("GET", "machines/" + id + "/", "")
-                .path("status_name")
-                .asText()
-                .equals("Deployed"));
+    await(() ->
+        call("GET", "machines/" + id + "/", "").path("status_name").asText().equals("Deployed"));
     return "maas:///"
         + call("GET", "machines/" + id + "/", "").at("/zone/name").asText()
         + "/"

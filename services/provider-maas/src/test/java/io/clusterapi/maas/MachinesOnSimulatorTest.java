@@ -220,11 +220,10 @@ class MachinesOnSimulatorTest extends MaasOnSimulator {
                         "POST", "boot-resources/", "name=custom/new", "architecture=arm64/generic"))
                 .getInteger("id");
     ProviderRun run =
-        requestWorker(
-            spec -> {
-              spec.image = "new";
-              spec.tags = List.of("late");
-            });
+        requestWorker(spec -> {
+          spec.image = "new";
+          spec.tags = List.of("late");
+        });
     untilSaid(run, "spec.image", "incomplete");
     rest("PUT", image + "/upload/1/", "content");
     untilSaid(run, "No such tag(s): 'late'", "create");

@@ -84,11 +84,10 @@ public class VSphereBeans {
   private static Uni<Optional<String>> secret(ResourceStore store, String identity) {
     return store
         .find(Kinds.of(VSphereClusterIdentity.class), "", identity)
-        .map(
-            found ->
-                found
-                    .map(one -> Mapper.fromTree(one.object(), VSphereClusterIdentity.class))
-                    .map(one -> one.getSpec().secretName));
+        .map(found ->
+            found
+                .map(one -> Mapper.fromTree(one.object(), VSphereClusterIdentity.class))
+                .map(one -> one.getSpec().secretName));
   }
 
   void close(@Disposes VSphereCalls calls) {

@@ -99,14 +99,13 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   @Test
   void networkDevicesHaveUpstreamsNamesByDefault() {
     ProviderRun run =
-        asked(
-            spec -> {
-              VSphereNetworkSpec.NetworkDevice named = new VSphereNetworkSpec.NetworkDevice();
-              named.networkName = "Storage Network";
-              named.deviceName = "storage";
-              named.dhcp4 = true;
-              spec.network.devices = List.of(spec.network.devices.getFirst(), named);
-            });
+        asked(spec -> {
+          VSphereNetworkSpec.NetworkDevice named = new VSphereNetworkSpec.NetworkDevice();
+          named.networkName = "Storage Network";
+          named.deviceName = "storage";
+          named.dhcp4 = true;
+          spec.network.devices = List.of(spec.network.devices.getFirst(), named);
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     String metadata =
         shown("config.extraConfig")
@@ -130,11 +129,10 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   @Test
   void theFolderAndTheResourcePoolMayBeNamedAsInUpstreamsExample() {
     ProviderRun run =
-        asked(
-            spec -> {
-              spec.folder = "vm";
-              spec.resourcePool = "*-2/Resources";
-            });
+        asked(spec -> {
+          spec.folder = "vm";
+          spec.resourcePool = "*-2/Resources";
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("parent")).contains("group-v3");
     assertThat(shown("runtime.host")).containsPattern("host-2[23]");
@@ -144,15 +142,14 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   @Test
   void aPlainNameIsFoundInAnyFolder() {
     ProviderRun run =
-        asked(
-            spec -> {
-              spec.datacenter = "*";
-              spec.template = "golden";
-              spec.folder = "red";
-              spec.datastore = "pooled-1";
-              spec.resourcePool = "zone-b";
-              spec.network.devices.getFirst().networkName = "Guest Network";
-            });
+        asked(spec -> {
+          spec.datacenter = "*";
+          spec.template = "golden";
+          spec.folder = "red";
+          spec.datastore = "pooled-1";
+          spec.resourcePool = "zone-b";
+          spec.network.devices.getFirst().networkName = "Guest Network";
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("parent")).contains("group-v52");
     assertThat(shown("datastore")).contains("datastore-34");
@@ -164,13 +161,12 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   @Test
   void aPathMayStartAtTheRootOrTheDatacenter() {
     ProviderRun run =
-        asked(
-            spec -> {
-              spec.template = "teams/*/golden";
-              spec.folder = "vm/teams/blue";
-              spec.resourcePool = "/dc-1/host/cluster-2";
-              spec.datastore = "Datastore:datastore-32";
-            });
+        asked(spec -> {
+          spec.template = "teams/*/golden";
+          spec.folder = "vm/teams/blue";
+          spec.resourcePool = "/dc-1/host/cluster-2";
+          spec.datastore = "Datastore:datastore-32";
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("parent")).contains("group-v51");
     assertThat(shown("datastore")).contains("datastore-32");
@@ -181,14 +177,13 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   @Test
   void aPathMayBeginWithADot() {
     ProviderRun run =
-        asked(
-            spec -> {
-              spec.datacenter = "./dc-1";
-              spec.template = "./teams/*/golden";
-              spec.folder = "./vm/te*//blue/";
-              spec.resourcePool = "./cluster-1/../cluster-2/Resources";
-              spec.network.devices.getFirst().networkName = "./VM Network";
-            });
+        asked(spec -> {
+          spec.datacenter = "./dc-1";
+          spec.template = "./teams/*/golden";
+          spec.folder = "./vm/te*//blue/";
+          spec.resourcePool = "./cluster-1/../cluster-2/Resources";
+          spec.network.devices.getFirst().networkName = "./VM Network";
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("parent")).contains("group-v51");
     assertThat(shown("runtime.host")).containsPattern("host-2[23]");
@@ -222,11 +217,10 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   @Test
   void aFullCloneGetsTheDeclaredDiskSize() {
     ProviderRun run =
-        asked(
-            spec -> {
-              spec.cloneMode = "fullClone";
-              spec.diskGiB = 40;
-            });
+        asked(spec -> {
+          spec.cloneMode = "fullClone";
+          spec.diskGiB = 40;
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("config.hardware.device"))
         .contains("<capacityInKB>%d</capacityInKB>".formatted(40L << 20))
@@ -255,17 +249,16 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   @Test
   void reservationsLimitsAndSharesAreRoundedUpToVCentersUnits() {
     ProviderRun run =
-        asked(
-            spec -> {
-              spec.resources = new Resources();
-              spec.resources.requests = new Amounts();
-              spec.resources.requests.cpu = new Quantity("1000000001");
-              spec.resources.requests.memory = new Quantity("2Gi");
-              spec.resources.limits = new Amounts();
-              spec.resources.limits.cpu = new Quantity("4G");
-              spec.resources.shares = new Shares();
-              spec.resources.shares.memory = 7;
-            });
+        asked(spec -> {
+          spec.resources = new Resources();
+          spec.resources.requests = new Amounts();
+          spec.resources.requests.cpu = new Quantity("1000000001");
+          spec.resources.requests.memory = new Quantity("2Gi");
+          spec.resources.limits = new Amounts();
+          spec.resources.limits.cpu = new Quantity("4G");
+          spec.resources.shares = new Shares();
+          spec.resources.shares.memory = 7;
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("resourceConfig.cpuAllocation"))
         .contains("<reservation>1001</reservation>")
@@ -310,12 +303,11 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   })
   void aReferenceOrAPatternStandsForItsObject(String datacenter, String folder, String network) {
     ProviderRun run =
-        asked(
-            spec -> {
-              spec.datacenter = datacenter;
-              spec.folder = folder;
-              spec.network.devices.getFirst().networkName = network;
-            });
+        asked(spec -> {
+          spec.datacenter = datacenter;
+          spec.folder = folder;
+          spec.network.devices.getFirst().networkName = network;
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("parent")).contains("group-v52");
     assertThat(shown("config.hardware.device")).contains("<deviceName>Guest Network<");
@@ -323,7 +315,8 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
 
   @Test
   void aCardJoinsASegmentOfNsx() {
-    ProviderRun run = asked(spec -> spec.network.devices.getFirst().networkName = "Overlay Segment");
+    ProviderRun run =
+        asked(spec -> spec.network.devices.getFirst().networkName = "Overlay Segment");
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(shown("config.hardware.device")).contains("<opaqueNetworkId>47474747-");
   }
@@ -331,11 +324,10 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   @Test
   void aDeviceWithDhcp6AloneGetsAnAddress() {
     ProviderRun run =
-        asked(
-            spec -> {
-              spec.network.devices.getFirst().dhcp4 = false;
-              spec.network.devices.getFirst().dhcp6 = true;
-            });
+        asked(spec -> {
+          spec.network.devices.getFirst().dhcp4 = false;
+          spec.network.devices.getFirst().dhcp6 = true;
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(run.machine("w-0").getAddresses().getFirst().getAddress()).startsWith("fd20:");
   }
@@ -343,19 +335,18 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
   @Test
   void anAddressThatNoOtherHostReachesIsNotReported() {
     ProviderRun run =
-        asked(
-            spec -> {
-              spec.network.devices.getFirst().dhcp4 = false;
-              spec.network.devices.getFirst().ipAddrs =
-                  List.of(
-                      "0.0.0.0/8",
-                      "127.0.1.1/8",
-                      "::1/128",
-                      "224.0.0.9/24",
-                      "ff02::9/16",
-                      "FE80::7/64",
-                      "10.7.0.7/24");
-            });
+        asked(spec -> {
+          spec.network.devices.getFirst().dhcp4 = false;
+          spec.network.devices.getFirst().ipAddrs =
+              List.of(
+                  "0.0.0.0/8",
+                  "127.0.1.1/8",
+                  "::1/128",
+                  "224.0.0.9/24",
+                  "ff02::9/16",
+                  "FE80::7/64",
+                  "10.7.0.7/24");
+        });
     run.until("it is provisioned", () -> run.provisioned("w-0"));
     assertThat(run.machine("w-0").getAddresses())
         .extracting(one -> one.getAddress())

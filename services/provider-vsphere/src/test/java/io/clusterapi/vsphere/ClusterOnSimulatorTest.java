@@ -130,10 +130,9 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
         "the machine says so",
         () ->
             run.complaints().stream()
-                .anyMatch(
-                    text ->
-                        text.startsWith("VirtualMachineProvisioned")
-                            && text.contains("does not allow")));
+                .anyMatch(text ->
+                    text.startsWith("VirtualMachineProvisioned")
+                        && text.contains("does not allow")));
     assertThat(run.surroundings().judge().hosts()).isZero();
     run.delete();
   }

@@ -169,8 +169,7 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
     misses("FolderNotFound", (zone, _) -> zone.placementConstraint.folder = "none");
     misses("ComputeClusterNotFound", (_, domain) -> domain.topology.computeCluster = "none");
     misses(
-        "ResourcePoolNotFound",
-        (zone, _) -> zone.placementConstraint.resourcePool = "cluster-2");
+        "ResourcePoolNotFound", (zone, _) -> zone.placementConstraint.resourcePool = "cluster-2");
     misses(
         "FolderNotFound",
         (zone, _) -> zone.placementConstraint.folder = "ubuntu-2404-kube-v1.35.3");
@@ -179,8 +178,7 @@ class FailureDomainsTest extends OnSimulator<VSphereFixture> {
         (_, domain) -> domain.topology.computeCluster = "cluster-2/Resources");
     misses("DatastoreNotFound", (_, domain) -> domain.topology.datastore = "none");
     misses(
-        "NetworkNotFound",
-        (_, domain) -> domain.topology.networks = List.of("VM Network", "none"));
+        "NetworkNotFound", (_, domain) -> domain.topology.networks = List.of("VM Network", "none"));
     misses("DatacenterNotFound", (_, domain) -> domain.topology.datacenter = "none");
     misses("RegionMisconfigured", (_, domain) -> domain.region.name = "region-2");
     misses("ZoneMisconfigured", (_, domain) -> domain.zone.tagCategory = "purpose");

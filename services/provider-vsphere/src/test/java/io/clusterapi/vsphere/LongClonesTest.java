@@ -93,13 +93,12 @@ class LongClonesTest extends OnSimulator<VSphereFixture> {
   /** An operation that follows the clone blocks the run, so another thread ends the clone. */
   private void endCloneDuring(Runnable steps) {
     CompletableFuture<Void> ended =
-        Background.run(
-            () -> {
-              await().until(() -> countCalls("CloneVM_Task") > 0);
-              int before = countCalls("RetrievePropertiesEx");
-              await().until(() -> countCalls("RetrievePropertiesEx") >= before + READS);
-              cloud.simulator().skip(CLONE);
-            });
+        Background.run(() -> {
+          await().until(() -> countCalls("CloneVM_Task") > 0);
+          int before = countCalls("RetrievePropertiesEx");
+          await().until(() -> countCalls("RetrievePropertiesEx") >= before + READS);
+          cloud.simulator().skip(CLONE);
+        });
     steps.run();
     ended.join();
   }

@@ -36,8 +36,7 @@ class VSphereCheckTest extends CheckContract<VSphereFixture> {
 
   @Override
   protected CloudCheck cloudCheck(Surroundings around) {
-    return new CloudCheck(
-        new VSphereCheck(), (_, _) -> new VSphereReader(fixture.calls()));
+    return new CloudCheck(new VSphereCheck(), (_, _) -> new VSphereReader(fixture.calls()));
   }
 
   @ParameterizedTest

@@ -115,18 +115,16 @@ class VSphereServiceTest extends HttpApiContract {
         .untilAsserted(() -> life.delete(VSphereDeploymentZone.class, "zone-b"));
     life.machineGoes("virtual-machine");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(life.all(VSphereDeploymentZone.class))
-                    .extracting(StoredResource::name)
-                    .containsExactly("zone-a"));
+        .untilAsserted(() ->
+            assertThat(life.all(VSphereDeploymentZone.class))
+                .extracting(StoredResource::name)
+                .containsExactly("zone-a"));
     await()
-        .untilAsserted(
-            () ->
-                assertThat(life.all(VSphereFailureDomain.class))
-                    .as("failure domains some zone still has")
-                    .extracting(StoredResource::name)
-                    .containsExactly("zone-a"));
+        .untilAsserted(() ->
+            assertThat(life.all(VSphereFailureDomain.class))
+                .as("failure domains some zone still has")
+                .extracting(StoredResource::name)
+                .containsExactly("zone-a"));
     life.clusterGoes();
   }
 
@@ -188,13 +186,12 @@ class VSphereServiceTest extends HttpApiContract {
 
   private void awaitTwentyAddresses(long seed) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(all(IPAddress.class))
-                    .as("with -Dseed=%d", seed)
-                    .extracting(address -> address.object().at("/spec/address").asText())
-                    .doesNotHaveDuplicates()
-                    .hasSize(20));
+        .untilAsserted(() ->
+            assertThat(all(IPAddress.class))
+                .as("with -Dseed=%d", seed)
+                .extracting(address -> address.object().at("/spec/address").asText())
+                .doesNotHaveDuplicates()
+                .hasSize(20));
   }
 
   private Uni<StoredResource> create(HasMetadata object) {
@@ -214,16 +211,12 @@ class VSphereServiceTest extends HttpApiContract {
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(10))
         .ignoreException(ResourceStore.Conflict.class)
-        .until(
-            () -> {
-              Optional<StoredResource> found =
-                  store
-                      .find(object.kind(), object.namespace(), object.name())
-                      .await()
-                      .indefinitely();
-              found.ifPresent(stored -> store.delete(stored, List.of()).await().indefinitely());
-              return found.isEmpty();
-            });
+        .until(() -> {
+          Optional<StoredResource> found =
+              store.find(object.kind(), object.namespace(), object.name()).await().indefinitely();
+          found.ifPresent(stored -> store.delete(stored, List.of()).await().indefinitely());
+          return found.isEmpty();
+        });
   }
 
   private int finalizers(String zone) {

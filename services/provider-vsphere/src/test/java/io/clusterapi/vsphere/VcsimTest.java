@@ -101,8 +101,7 @@ class VcsimTest extends OnSimulator<VSphereFixture> {
     VSphereCluster cluster = VSphereFixture.cluster();
     Surroundings around = run(cluster, template()).surroundings();
     CloudCheck check =
-        new CloudCheck(
-            new VSphereCheck(), (_, _) -> new VSphereReader(fixture.calls()));
+        new CloudCheck(new VSphereCheck(), (_, _) -> new VSphereReader(fixture.calls()));
 
     CheckReport report =
         new ClusterCheck(

@@ -226,19 +226,16 @@ public final class AwsApi implements CloudApi {
     }
     faults.strictness().lateReads().ifPresent(reads -> reads.mark(world));
     Call.Elsewhere elsewhere = key -> read(caller, name, moment, view -> view.find(key));
-    return world.write(
-        transaction -> {
-          ObjectNode answer =
-              action
-                  .act()
-                  .apply(new Call(caller, name, parameters, json, transaction, elsewhere, now));
-          checkModel.run();
-          if (parameters.flag("DryRun", false)) {
-            throw new AwsError(
-                412, "DryRunOperation", "Request would have succeeded, but DryRun flag is set.");
-          }
-          return answer;
-        });
+    return world.write(transaction -> {
+      ObjectNode answer =
+          action.act().apply(new Call(caller, name, parameters, json, transaction, elsewhere, now));
+      checkModel.run();
+      if (parameters.flag("DryRun", false)) {
+        throw new AwsError(
+            412, "DryRunOperation", "Request would have succeeded, but DryRun flag is set.");
+      }
+      return answer;
+    });
   }
 
   /** Runs after the action, whose own refusals have AWS's exact codes. */

@@ -128,11 +128,10 @@ public final class AwsCloud implements SimulatedCloud {
     new LaunchTemplates().addTo(ec2);
     activities = new ScalingActivities(new InstanceLaunch(quotas), states, later);
     nodes = new EksNodes(scaling, activities, later);
-    states.onChange(
-        (call, instance) -> {
-          activities.instanceChanged(call, instance);
-          nodes.instanceChanged(call, instance);
-        });
+    states.onChange((call, instance) -> {
+      activities.instanceChanged(call, instance);
+      nodes.instanceChanged(call, instance);
+    });
     new ScalingGroups(activities).addTo(scaling);
 
     loadBalancers.addTo(balancing);

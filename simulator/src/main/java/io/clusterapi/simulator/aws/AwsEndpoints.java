@@ -110,13 +110,12 @@ final class AwsEndpoints implements Endpoints {
       }
     }
     now.addresses()
-        .forEach(
-            (address, targets) -> {
-              Front front = new Front(key, targets);
-              if (!front.equals(fronts.put(address, front))) {
-                hosts.add(address.host());
-              }
-            });
+        .forEach((address, targets) -> {
+          Front front = new Front(key, targets);
+          if (!front.equals(fronts.put(address, front))) {
+            hosts.add(address.host());
+          }
+        });
   }
 
   private void forget(ResourceKey need, ResourceKey source) {

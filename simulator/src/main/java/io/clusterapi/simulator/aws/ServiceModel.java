@@ -98,15 +98,14 @@ final class ServiceModel {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     parameters
         .values()
-        .forEach(
-            (name, value) -> {
-              List<String> steps = List.of(name.replace(".member.", ".").split("\\."));
-              ObjectNode parent = root;
-              for (String step : steps.subList(0, steps.size() - 1)) {
-                parent = parent.withObjectProperty(step);
-              }
-              parent.put(steps.getLast(), value);
-            });
+        .forEach((name, value) -> {
+          List<String> steps = List.of(name.replace(".member.", ".").split("\\."));
+          ObjectNode parent = root;
+          for (String step : steps.subList(0, steps.size() - 1)) {
+            parent = parent.withObjectProperty(step);
+          }
+          parent.put(steps.getLast(), value);
+        });
     return root;
   }
 

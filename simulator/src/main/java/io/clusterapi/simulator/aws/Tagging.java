@@ -44,13 +44,12 @@ final class Tagging {
       throw AwsError.missing("resourceIdSet");
     }
     return ids.stream()
-        .map(
-            id ->
-                call.require(
-                    ResourceType.ofId(id)
-                        .orElseThrow(
-                            () -> new AwsError("InvalidID", "The ID '" + id + "' is not valid")),
-                    id))
+        .map(id ->
+            call.require(
+                ResourceType.ofId(id)
+                    .orElseThrow(
+                        () -> new AwsError("InvalidID", "The ID '" + id + "' is not valid")),
+                id))
         .toList();
   }
 
@@ -96,16 +95,15 @@ final class Tagging {
 
   private static Stream<ObjectNode> tags(ResourceType type, Resource resource) {
     return Documents.items(resource.shown().path("tagSet"))
-        .map(
-            tag ->
-                object(
-                    "resourceId",
-                    resource.id(),
-                    "resourceType",
-                    type.type(),
-                    "key",
-                    tag.path("key").asText(),
-                    "value",
-                    tag.path("value").asText()));
+        .map(tag ->
+            object(
+                "resourceId",
+                resource.id(),
+                "resourceType",
+                type.type(),
+                "key",
+                tag.path("key").asText(),
+                "value",
+                tag.path("value").asText()));
   }
 }

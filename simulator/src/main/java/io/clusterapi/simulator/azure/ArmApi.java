@@ -89,11 +89,10 @@ public final class ArmApi implements CloudApi {
   @Override
   public CompletionStage<CloudResponse> answer(CloudRequest request) {
     return answerInTime(request)
-        .thenApply(
-            response ->
-                response
-                    .withHeader("x-ms-request-id", UUID.randomUUID().toString())
-                    .withHeader("x-ms-correlation-request-id", UUID.randomUUID().toString()));
+        .thenApply(response ->
+            response
+                .withHeader("x-ms-request-id", UUID.randomUUID().toString())
+                .withHeader("x-ms-correlation-request-id", UUID.randomUUID().toString()));
   }
 
   private CompletionStage<CloudResponse> answerInTime(CloudRequest request) {
@@ -336,12 +335,11 @@ public final class ArmApi implements CloudApi {
     Optional<Resource> found =
         world.read(view -> view.find(ArmCall.scope(path.group(1)), Operations.TYPE, path.group(2)));
     return found
-        .map(
-            operation ->
-                json(
-                    200,
-                    operation.shown().toString(),
-                    operation.hidden().has("aks") ? Map.of() : Map.of("Retry-After", "1")))
+        .map(operation ->
+            json(
+                200,
+                operation.shown().toString(),
+                operation.hidden().has("aks") ? Map.of() : Map.of("Retry-After", "1")))
         .orElseGet(() -> error(404, "OperationNotFound", "There is no such operation."));
   }
 

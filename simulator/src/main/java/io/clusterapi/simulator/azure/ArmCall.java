@@ -61,13 +61,12 @@ public record ArmCall(ArmId id, ObjectNode body, String ifMatch, boolean onlyNew
   /** The resource in which the called one is nested. */
   public Resource parent() {
     return find(id.parent())
-        .orElseThrow(
-            () ->
-                new ArmError(
-                    404,
-                    "ParentResourceNotFound",
-                    "Failed to perform the operation on a nested resource. Parent resource '%s' not found."
-                        .formatted(id.parent().name())));
+        .orElseThrow(() ->
+            new ArmError(
+                404,
+                "ParentResourceNotFound",
+                "Failed to perform the operation on a nested resource. Parent resource '%s' not found."
+                    .formatted(id.parent().name())));
   }
 
   static String groupPrefix(String subscription, String group) {

@@ -288,16 +288,15 @@ public final class ArmStore {
           "The provided location '%s' is not available for resource type '%s'."
               .formatted(location, type.arm()));
     }
-    before.ifPresent(
-        old -> {
-          if (!old.text("location").equals(location)) {
-            throw new ArmError(
-                409,
-                "InvalidResourceLocation",
-                "The resource '%s' already exists in location '%s'."
-                    .formatted(call.id().name(), old.text("location")));
-          }
-        });
+    before.ifPresent(old -> {
+      if (!old.text("location").equals(location)) {
+        throw new ArmError(
+            409,
+            "InvalidResourceLocation",
+            "The resource '%s' already exists in location '%s'."
+                .formatted(call.id().name(), old.text("location")));
+      }
+    });
     return document.put("location", location);
   }
 
@@ -352,10 +351,9 @@ public final class ArmStore {
     if (!call.id().is(ArmId.GROUPS)) {
       AzureType type = type(call.id());
       References.userOf(call, call.id())
-          .ifPresent(
-              user -> {
-                throw NetworkShapes.inUse(type, call.id(), user);
-              });
+          .ifPresent(user -> {
+            throw NetworkShapes.inUse(type, call.id(), user);
+          });
       neighbours(call, type);
       if (type == AzureType.DNS_ZONE) {
         PrivateZones.checkUnlinked(call);
@@ -386,26 +384,23 @@ public final class ArmStore {
         call.transaction()
             .put(machine.withHidden(inside -> inside.put("power", on ? "on" : "off")));
     call.transaction()
-        .afterCommit(
-            () -> {
-              if (on) {
-                machines.powerOn(next);
-              } else {
-                machines.powerOff(next);
-              }
-            });
+        .afterCommit(() -> {
+          if (on) {
+            machines.powerOn(next);
+          } else {
+            machines.powerOff(next);
+          }
+        });
     return new ArmAnswer(202, null, operations.begin(call, next.key()));
   }
 
   private static AzureType type(ArmId id) {
     return AzureType.of(id.type())
-        .orElseThrow(
-            () ->
-                new ArmError(
-                    404,
-                    "InvalidResourceType",
-                    "The resource type '%s' is not part of the simulated cloud."
-                        .formatted(id.type())));
+        .orElseThrow(() ->
+            new ArmError(
+                404,
+                "InvalidResourceType",
+                "The resource type '%s' is not part of the simulated cloud.".formatted(id.type())));
   }
 
   /** The document of a resource, for one that changes a part of it. */

@@ -87,10 +87,9 @@ final class AzureEndpoints implements Endpoints, NameSource {
   private void changed(Set<ResourceKey> keys) {
     boolean relevant =
         keys.stream()
-            .anyMatch(
-                key ->
-                    key.scope().cloud().equals(AzureCloud.CLOUD)
-                        && !key.type().equals(Operations.TYPE));
+            .anyMatch(key ->
+                key.scope().cloud().equals(AzureCloud.CLOUD)
+                    && !key.type().equals(Operations.TYPE));
     if (!relevant) {
       return;
     }
@@ -152,9 +151,8 @@ final class AzureEndpoints implements Endpoints, NameSource {
         for (JsonNode one : properties.path("frontendIPConfigurations")) {
           if (one.path("id").asText().equalsIgnoreCase(frontend)) {
             hosts(balancer, one, addresses)
-                .forEach(
-                    (host, address) ->
-                        found.put(new Address(host, port), new Listener(address, machines)));
+                .forEach((host, address) ->
+                    found.put(new Address(host, port), new Listener(address, machines)));
           }
         }
       }

@@ -100,12 +100,11 @@ public final class BalancerShapes {
           continue;
         }
         References.userOf(call, call.id().child(part, name))
-            .ifPresent(
-                user -> {
-                  throw ArmError.invalid(
-                      "InUseResourceCannotBeDeleted",
-                      "%s %s is in use by %s.".formatted(part, name, user.text("id")));
-                });
+            .ifPresent(user -> {
+              throw ArmError.invalid(
+                  "InUseResourceCannotBeDeleted",
+                  "%s %s is in use by %s.".formatted(part, name, user.text("id")));
+            });
       }
     }
   }
@@ -123,10 +122,9 @@ public final class BalancerShapes {
       ((ObjectNode) configuration).put("id", call.id().text() + "/ipConfigurations/" + name);
       Resource subnet =
           call.find(ArmId.parse(inner.at("/subnet/id").asText("/subscriptions/none")))
-              .orElseThrow(
-                  () ->
-                      ArmError.invalid(
-                          "InvalidResourceReference", "The subnet of " + name + " was not found."));
+              .orElseThrow(() ->
+                  ArmError.invalid(
+                      "InvalidResourceReference", "The subnet of " + name + " was not found."));
       if (inner.has("publicIPAddress")) {
         NetworkShapes.unusedAddress(call, inner.at("/publicIPAddress/id").asText());
       }
@@ -156,12 +154,11 @@ public final class BalancerShapes {
       References.userOf(call, id)
           .filter(user -> !user.id().equals(call.id().key()))
           .filter(user -> !user.id().equals(id.parent().key()))
-          .ifPresent(
-              user -> {
-                throw ArmError.invalid(
-                    "InboundNatRuleInUse",
-                    "Inbound NAT rule %s is used by %s.".formatted(id.name(), user.text("id")));
-              });
+          .ifPresent(user -> {
+            throw ArmError.invalid(
+                "InboundNatRuleInUse",
+                "Inbound NAT rule %s is used by %s.".formatted(id.name(), user.text("id")));
+          });
     }
   }
 

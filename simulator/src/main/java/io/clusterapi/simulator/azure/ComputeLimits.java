@@ -56,9 +56,8 @@ final class ComputeLimits {
   private void take(String policy, String holder, Limit limit) {
     buckets
         .flatMap(all -> all.take(policy + " " + holder, limit, 1))
-        .ifPresent(
-            wait -> {
-              throw ArmError.throttled(policy, wait.toSeconds() + 1);
-            });
+        .ifPresent(wait -> {
+          throw ArmError.throttled(policy, wait.toSeconds() + 1);
+        });
   }
 }

@@ -73,12 +73,11 @@ public final class ComputeShapes {
   static ArrayNode members(ArmCall call, Resource set) {
     return Documents.arrayOf(
         call.list(AzureType.MACHINE.arm()).stream()
-            .filter(
-                one ->
-                    one.shown()
-                        .at("/properties/availabilitySet/id")
-                        .asText()
-                        .equalsIgnoreCase(set.id()))
+            .filter(one ->
+                one.shown()
+                    .at("/properties/availabilitySet/id")
+                    .asText()
+                    .equalsIgnoreCase(set.id()))
             .map(one -> object("id", one.text("id")))
             .toList());
   }
@@ -144,13 +143,12 @@ public final class ComputeShapes {
                 .map(version -> boot(version, (ObjectNode) image))
             : Images.kubernetesVersion(image, properties.at("/osProfile/customData").asText())
                 .map(version -> object("kubernetesVersion", version));
-    return found.orElseThrow(
-        () ->
-            new ArmError(
-                404,
-                "GalleryImageNotFound",
-                "The gallery image %s is not available."
-                    .formatted(image.path("communityGalleryImageId").asText(image.toString()))));
+    return found.orElseThrow(() ->
+        new ArmError(
+            404,
+            "GalleryImageNotFound",
+            "The gallery image %s is not available."
+                .formatted(image.path("communityGalleryImageId").asText(image.toString()))));
   }
 
   private static ObjectNode boot(PublishedImage version, ObjectNode reference) {
@@ -241,14 +239,13 @@ public final class ComputeShapes {
     document
         .at("/identity/userAssignedIdentities")
         .fieldNames()
-        .forEachRemaining(
-            id -> {
-              if (!AzureInventory.isIdentity(id)) {
-                throw ArmError.invalid(
-                    "FailedIdentityOperation",
-                    "The user-assigned identity %s was not found.".formatted(id));
-              }
-            });
+        .forEachRemaining(id -> {
+          if (!AzureInventory.isIdentity(id)) {
+            throw ArmError.invalid(
+                "FailedIdentityOperation",
+                "The user-assigned identity %s was not found.".formatted(id));
+          }
+        });
   }
 
   private static void interfaces(ArmCall call, ObjectNode properties) {
@@ -270,11 +267,10 @@ public final class ComputeShapes {
       // A pointer back, which Azure shows and does not count as a use of the machine.
       call.transaction()
           .put(
-              nic.with(
-                  shown ->
-                      ((ObjectNode) shown.get("properties"))
-                          .putObject("virtualMachine")
-                          .put("id", call.id().text())));
+              nic.with(shown ->
+                  ((ObjectNode) shown.get("properties"))
+                      .putObject("virtualMachine")
+                      .put("id", call.id().text())));
     }
   }
 
@@ -343,26 +339,22 @@ public final class ComputeShapes {
     storage.path("dataDisks").forEach(one -> removeDisk(call, one));
     for (JsonNode one : machine.shown().at("/properties/networkProfile/networkInterfaces")) {
       call.find(ArmId.parse(one.path("id").asText()))
-          .ifPresent(
-              nic ->
-                  call.transaction()
-                      .put(
-                          nic.with(
-                              shown ->
-                                  ((ObjectNode) shown.get("properties"))
-                                      .remove("virtualMachine"))));
+          .ifPresent(nic ->
+              call.transaction()
+                  .put(
+                      nic.with(shown ->
+                          ((ObjectNode) shown.get("properties")).remove("virtualMachine"))));
     }
   }
 
   private static void removeDisk(ArmCall call, JsonNode disk) {
     call.find(ArmId.parse(disk.at("/managedDisk/id").asText()))
-        .ifPresent(
-            found -> {
-              if (disk.path("deleteOption").asText().equals("Delete")) {
-                Records.delete(call, found);
-              } else {
-                call.transaction().put(found.with(shown -> shown.remove("managedBy")));
-              }
-            });
+        .ifPresent(found -> {
+          if (disk.path("deleteOption").asText().equals("Delete")) {
+            Records.delete(call, found);
+          } else {
+            call.transaction().put(found.with(shown -> shown.remove("managedBy")));
+          }
+        });
   }
 }

@@ -55,10 +55,9 @@ public final class NetworkShapes {
       if (!kept.contains(subnet.text("name").toLowerCase(Locale.ROOT))) {
         ArmId id = ArmId.parse(subnet.text("id"));
         References.userOf(call, id)
-            .ifPresent(
-                user -> {
-                  throw inUse(AzureType.SUBNET, id, user);
-                });
+            .ifPresent(user -> {
+              throw inUse(AzureType.SUBNET, id, user);
+            });
         Records.delete(call, subnet);
       }
     }
@@ -153,12 +152,11 @@ public final class NetworkShapes {
     return ranges(subnet).stream()
         .filter(range -> range.ipv6() == ipv6)
         .findFirst()
-        .orElseThrow(
-            () ->
-                ArmError.invalid(
-                    "SubnetHasNoPrefixOfIpVersion",
-                    "Subnet %s has no %s prefix."
-                        .formatted(subnet.text("id"), ipv6 ? "IPv6" : "IPv4")));
+        .orElseThrow(() ->
+            ArmError.invalid(
+                "SubnetHasNoPrefixOfIpVersion",
+                "Subnet %s has no %s prefix."
+                    .formatted(subnet.text("id"), ipv6 ? "IPv6" : "IPv4")));
   }
 
   /** An internal load balancer gets a loopback address, which stands in for its private one. */
@@ -217,14 +215,13 @@ public final class NetworkShapes {
     ArmId id = ArmId.parse(address);
     References.userOf(call, id)
         .filter(user -> !user.id().equals(call.id().key()))
-        .ifPresent(
-            user -> {
-              throw ArmError.invalid(
-                  "PublicIPAddressInUse",
-                  ("Resource %s is referencing public IP address %s that is already allocated to"
-                          + " resource %s.")
-                      .formatted(call.id().text(), address, user.text("id")));
-            });
+        .ifPresent(user -> {
+          throw ArmError.invalid(
+              "PublicIPAddressInUse",
+              ("Resource %s is referencing public IP address %s that is already allocated to"
+                      + " resource %s.")
+                  .formatted(call.id().text(), address, user.text("id")));
+        });
   }
 
   /** Allocates a loopback address; a DNS name leads there by being that address. */

@@ -80,27 +80,25 @@ public final class Operations {
   }
 
   private void finish(ResourceKey key, String operation) {
-    world.write(
-        transaction -> {
-          Optional<Resource> resource = transaction.find(key);
-          String outcome = resource.map(Operations::outcome).orElse(SUCCEEDED);
-          transaction
-              .find(key.scope(), TYPE, operation)
-              .ifPresent(
-                  found -> transaction.put(found.with(shown -> shown.put("status", outcome))));
-          if (resource.isEmpty() || !resource.get().secret("operation").equals(operation)) {
-            return null; // a later operation has taken its place
-          }
-          ArmCall call = ArmCall.on(resource.get(), transaction);
-          if (state(resource.get()).equals(DELETING)) {
-            removed(call, resource.get());
-          } else if (outcome.equals(FAILED)) {
-            failed(call, resource.get());
-          } else {
-            succeeded(call, resource.get());
-          }
-          return null;
-        });
+    world.write(transaction -> {
+      Optional<Resource> resource = transaction.find(key);
+      String outcome = resource.map(Operations::outcome).orElse(SUCCEEDED);
+      transaction
+          .find(key.scope(), TYPE, operation)
+          .ifPresent(found -> transaction.put(found.with(shown -> shown.put("status", outcome))));
+      if (resource.isEmpty() || !resource.get().secret("operation").equals(operation)) {
+        return null; // a later operation has taken its place
+      }
+      ArmCall call = ArmCall.on(resource.get(), transaction);
+      if (state(resource.get()).equals(DELETING)) {
+        removed(call, resource.get());
+      } else if (outcome.equals(FAILED)) {
+        failed(call, resource.get());
+      } else {
+        succeeded(call, resource.get());
+      }
+      return null;
+    });
   }
 
   private static String outcome(Resource resource) {
@@ -111,11 +109,10 @@ public final class Operations {
   private static void failed(ArmCall call, Resource resource) {
     call.transaction()
         .put(
-            resource.with(
-                shown -> {
-                  ((ObjectNode) shown.get("tags")).remove(FAILS);
-                  ((ObjectNode) shown.get("properties")).put("provisioningState", FAILED);
-                }));
+            resource.with(shown -> {
+              ((ObjectNode) shown.get("tags")).remove(FAILS);
+              ((ObjectNode) shown.get("properties")).put("provisioningState", FAILED);
+            }));
   }
 
   /** Whether nothing is under way with it. */
@@ -132,13 +129,12 @@ public final class Operations {
     Resource done =
         call.transaction()
             .put(
-                resource.with(
-                    shown -> {
-                      NetworkShapes.properties(shown).put("provisioningState", SUCCEEDED);
-                      if (AzureType.of(call.id().type()).filter(AzureType::network).isPresent()) {
-                        shown.put("etag", NetworkShapes.newEtag());
-                      }
-                    }));
+                resource.with(shown -> {
+                  NetworkShapes.properties(shown).put("provisioningState", SUCCEEDED);
+                  if (AzureType.of(call.id().type()).filter(AzureType::network).isPresent()) {
+                    shown.put("etag", NetworkShapes.newEtag());
+                  }
+                }));
     boolean on = resource.secret("power").equals("on");
     if (AzureType.boots(call.id().type()) && on) {
       call.transaction().afterCommit(() -> machines.powerOn(done));
@@ -151,11 +147,10 @@ public final class Operations {
       for (AzureType type : AzureType.values()) {
         for (Resource inside :
             call.list(type.arm()).stream()
-                .filter(
-                    one ->
-                        one.id()
-                            .startsWith(
-                                ArmCall.groupPrefix(call.id().subscription(), call.id().group())))
+                .filter(one ->
+                    one.id()
+                        .startsWith(
+                            ArmCall.groupPrefix(call.id().subscription(), call.id().group())))
                 .toList()) {
           remove(call, inside);
         }

@@ -69,12 +69,11 @@ final class PrivateFrontends {
         NetworkShapes.ranges(subnet).stream()
             .filter(one -> one.contains(address))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    ArmError.invalid(
-                        "PrivateIPAddressNotInSubnet",
-                        "Private static IP address %s does not belong to the range of subnet %s."
-                            .formatted(address, id.name())));
+            .orElseThrow(() ->
+                ArmError.invalid(
+                    "PrivateIPAddressNotInSubnet",
+                    "Private static IP address %s does not belong to the range of subnet %s."
+                        .formatted(address, id.name())));
     if (range.reserves(address)) {
       throw ArmError.invalid(
           "PrivateIPAddressInReservedRange",

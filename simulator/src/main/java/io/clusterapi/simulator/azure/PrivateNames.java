@@ -36,10 +36,8 @@ final class PrivateNames {
             .map(link -> ArmId.parse(link.id()).parent().key())
             .toList();
     return all(AzureType.DNS_RECORD)
-        .filter(
-            record ->
-                Documents.anyWhere(
-                    record.shown().at("/properties/aRecords"), "ipv4Address", address))
+        .filter(record ->
+            Documents.anyWhere(record.shown().at("/properties/aRecords"), "ipv4Address", address))
         .map(record -> ArmId.parse(record.id()))
         .filter(record -> zones.contains(record.parent().key()))
         .map(record -> record.name() + "." + record.parent().name())

@@ -47,10 +47,9 @@ final class PublishedVersions {
   boolean covers(JsonNode reference) {
     String path = pathOf(reference);
     return all.stream()
-        .anyMatch(
-            one ->
-                one.name().equals(path)
-                    || (path.endsWith("/latest") && parent(one.name()).equals(parent(path))));
+        .anyMatch(one ->
+            one.name().equals(path)
+                || (path.endsWith("/latest") && parent(one.name()).equals(parent(path))));
   }
 
   /** "latest" is the highest version that is not excluded. */

@@ -22,11 +22,10 @@ final class References {
     List<String> found = new ArrayList<>();
     collect(document, found);
     String own = ownId.toLowerCase(Locale.ROOT);
-    found.removeIf(
-        id -> {
-          String lower = id.toLowerCase(Locale.ROOT);
-          return lower.equals(own) || lower.startsWith(own + "/");
-        });
+    found.removeIf(id -> {
+      String lower = id.toLowerCase(Locale.ROOT);
+      return lower.equals(own) || lower.startsWith(own + "/");
+    });
     return found;
   }
 

@@ -41,10 +41,9 @@ final class Registrations {
     String service = path.group(2);
     if (path.group(3) != null && method.equals("POST") && find(subscription, service).isEmpty()) {
       long end = world.clock().instant().plus(delay).toEpochMilli();
-      world.write(
-          transaction ->
-              transaction.create(
-                  ArmCall.scope(subscription), TYPE, key(service), object(), object("end", end)));
+      world.write(transaction ->
+          transaction.create(
+              ArmCall.scope(subscription), TYPE, key(service), object(), object("end", end)));
     }
     return object(
         "id",
@@ -60,11 +59,10 @@ final class Registrations {
       return "Registered";
     }
     return find(subscription, service)
-        .map(
-            found ->
-                found.hidden().path("end").asLong() <= world.clock().millis()
-                    ? "Registered"
-                    : "Registering")
+        .map(found ->
+            found.hidden().path("end").asLong() <= world.clock().millis()
+                ? "Registered"
+                : "Registering")
         .orElse("NotRegistered");
   }
 

@@ -232,11 +232,10 @@ final class ScaleSets {
     call.transaction()
         .put(
             call.parent()
-                .with(
-                    shown -> {
-                      ObjectNode sku = shown.put("etag", etag()).withObjectProperty("sku");
-                      sku.put("capacity", sku.path("capacity").asInt() - 1);
-                    }));
+                .with(shown -> {
+                  ObjectNode sku = shown.put("etag", etag()).withObjectProperty("sku");
+                  sku.put("capacity", sku.path("capacity").asInt() - 1);
+                }));
   }
 
   /** The addresses that instances have in a subnet. */

@@ -88,10 +88,9 @@ public record SubscriptionLimits(Faults faults, View view, ArmId id) {
       used.merge(size.family(), bySpot.get(false), Long::sum);
     }
     inRegion(AzureType.AKS_POOL.arm())
-        .forEach(
-            pool ->
-                coresOf(pool.shown().path("properties"))
-                    .forEach((quota, cores) -> used.merge(quota, cores, Long::sum)));
+        .forEach(pool ->
+            coresOf(pool.shown().path("properties"))
+                .forEach((quota, cores) -> used.merge(quota, cores, Long::sum)));
     return used;
   }
 

@@ -57,12 +57,11 @@ public record Fault(
       return Arrays.stream(values())
           .filter(kind -> kind.text().equals(text))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "kind must be one of delay, throttle, error, fail-before, fail-after,"
-                          + " half-body, stale, quota; found: "
-                          + text));
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  "kind must be one of delay, throttle, error, fail-before, fail-after,"
+                      + " half-body, stale, quota; found: "
+                      + text));
     }
 
     @JsonValue

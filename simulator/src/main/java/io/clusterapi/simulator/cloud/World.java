@@ -158,12 +158,11 @@ public final class World implements AutoCloseable {
     lock.lock();
     try {
       List<Resource> found = new ArrayList<>();
-      partitions.forEach(
-          (partition, resources) -> {
-            if (partition.type().equals(type) && partition.scope().cloud().equals(cloud)) {
-              found.addAll(resources.all());
-            }
-          });
+      partitions.forEach((partition, resources) -> {
+        if (partition.type().equals(type) && partition.scope().cloud().equals(cloud)) {
+          found.addAll(resources.all());
+        }
+      });
       return found;
     } finally {
       lock.unlock();
@@ -333,14 +332,13 @@ public final class World implements AutoCloseable {
       partition(scope, type)
           .mentioning(texts)
           .forEach(resource -> found.put(resource.id(), resource));
-      then.forEach(
-          (key, resource) -> {
-            if (key.scope().equals(scope) && key.type().equals(type)) {
-              resource
-                  .filter(old -> Partition.mentions(old, texts))
-                  .ifPresentOrElse(old -> found.put(key.id(), old), () -> found.remove(key.id()));
-            }
-          });
+      then.forEach((key, resource) -> {
+        if (key.scope().equals(scope) && key.type().equals(type)) {
+          resource
+              .filter(old -> Partition.mentions(old, texts))
+              .ifPresentOrElse(old -> found.put(key.id(), old), () -> found.remove(key.id()));
+        }
+      });
       return found.values().stream()
           .sorted((a, b) -> Long.compare(a.sequence(), b.sequence()))
           .toList();

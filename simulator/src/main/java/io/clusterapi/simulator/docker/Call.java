@@ -29,7 +29,10 @@ record Call(String id, String query, String body, View view, Faults faults) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   String parameter(String name) {
-    return new QueryStringDecoder(query, false).parameters().getOrDefault(name, List.of("")).getFirst();
+    return new QueryStringDecoder(query, false)
+        .parameters()
+        .getOrDefault(name, List.of(""))
+        .getFirst();
   }
 
   JsonNode json() {

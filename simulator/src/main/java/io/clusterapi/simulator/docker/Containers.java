@@ -111,16 +111,15 @@ final class Containers {
     boolean faulty = container.text("Image").contains("faulty");
     call.transaction()
         .put(
-            container.withHidden(
-                files -> {
-                  if (loads(container)) {
-                    HaProxy.findSocket(files.path(HaProxy.CONFIG).asText())
-                        .ifPresent(socket -> files.put(socket, ""));
-                  }
-                  if (files.has(BOOT_UNIT)) {
-                    files.put(BOOT_RESULT, faulty ? FAILED_BOOT : "success\n");
-                  }
-                }));
+            container.withHidden(files -> {
+              if (loads(container)) {
+                HaProxy.findSocket(files.path(HaProxy.CONFIG).asText())
+                    .ifPresent(socket -> files.put(socket, ""));
+              }
+              if (files.has(BOOT_UNIT)) {
+                files.put(BOOT_RESULT, faulty ? FAILED_BOOT : "success\n");
+              }
+            }));
   }
 
   static JsonNode remove(Call call) {

@@ -92,12 +92,11 @@ public final class EngineApi implements CloudApi {
         Faults.Verdict verdict = faults.decide("docker:" + route.name());
         CompletableFuture<Void> due = new CompletableFuture<>();
         scheduler.after(verdict.delay(), () -> due.complete(null));
-        return due.thenApply(
-            _ ->
-                verdict
-                    .refusal()
-                    .map(EngineApi::refuse)
-                    .orElseGet(() -> carryOut(route, request, id, verdict).arriving(verdict)));
+        return due.thenApply(_ ->
+            verdict
+                .refusal()
+                .map(EngineApi::refuse)
+                .orElseGet(() -> carryOut(route, request, id, verdict).arriving(verdict)));
       }
     }
     return CompletableFuture.completedFuture(error(404, "page not found"));

@@ -53,10 +53,9 @@ public final class Charts {
 
   private static String writeIndex() {
     return ALL.stream()
-        .map(
-            chart ->
-                "  %1$s: [{name: %1$s, version: %2$s, urls: [%3$s]}]\n"
-                    .formatted(chart.name(), chart.version(), chart.file()))
+        .map(chart ->
+            "  %1$s: [{name: %1$s, version: %2$s, urls: [%3$s]}]\n"
+                .formatted(chart.name(), chart.version(), chart.file()))
         .collect(Collectors.joining("", "apiVersion: v1\nentries:\n", ""));
   }
 

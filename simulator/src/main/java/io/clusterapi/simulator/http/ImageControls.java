@@ -70,11 +70,10 @@ public final class ImageControls implements CloudApi {
     Matcher path = PATH.matcher(request.path());
     boolean aws = path.matches() && path.group(1) != null;
     String name = aws ? path.group(2) : path.group(4).toLowerCase(Locale.ROOT);
-    return world.write(
-        transaction -> {
-          PublishedImage.put(transaction, aws ? "aws" : "azure", name, image);
-          return new CloudResponse(200, "application/json", image.toString(), Map.of());
-        });
+    return world.write(transaction -> {
+      PublishedImage.put(transaction, aws ? "aws" : "azure", name, image);
+      return new CloudResponse(200, "application/json", image.toString(), Map.of());
+    });
   }
 
   private static CloudResponse refusal(int status, String message) {

@@ -83,27 +83,25 @@ public final class SimulatorServer {
     }
     Buffer body = Buffer.buffer();
     boolean[] refused = new boolean[1];
-    request.handler(
-        chunk -> {
-          if (refused[0]) {
-            return;
-          }
-          if (body.length() + chunk.length() > BODY_LIMIT) {
-            refused[0] = true;
-            request
-                .response()
-                .setStatusCode(413)
-                .end("The request body exceeds " + BODY_LIMIT + " bytes\n");
-          } else {
-            body.appendBuffer(chunk);
-          }
-        });
-    request.endHandler(
-        _ -> {
-          if (!refused[0]) {
-            dispatch(vertx, request, body.toString());
-          }
-        });
+    request.handler(chunk -> {
+      if (refused[0]) {
+        return;
+      }
+      if (body.length() + chunk.length() > BODY_LIMIT) {
+        refused[0] = true;
+        request
+            .response()
+            .setStatusCode(413)
+            .end("The request body exceeds " + BODY_LIMIT + " bytes\n");
+      } else {
+        body.appendBuffer(chunk);
+      }
+    });
+    request.endHandler(_ -> {
+      if (!refused[0]) {
+        dispatch(vertx, request, body.toString());
+      }
+    });
   }
 
   private void dispatch(Vertx vertx, HttpServerRequest request, String body) {
@@ -126,9 +124,8 @@ public final class SimulatorServer {
           var context = vertx.getOrCreateContext();
           cloud
               .answer(call)
-              .whenComplete(
-                  (response, failure) ->
-                      context.runOnContext(_ -> send(request, call, response, failure)));
+              .whenComplete((response, failure) ->
+                  context.runOnContext(_ -> send(request, call, response, failure)));
           return;
         }
       }

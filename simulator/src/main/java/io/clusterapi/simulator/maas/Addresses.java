@@ -81,12 +81,11 @@ final class Addresses {
         call.transaction(),
         findReservation(call.view(), ip)
             .filter(found -> found.shown().at("/owner/username").asText().equals(call.user()))
-            .orElseThrow(
-                () ->
-                    new MaasError(
-                        400,
-                        "IP address %s does not exist, or is not reserved by this user."
-                            .formatted(ip))));
+            .orElseThrow(() ->
+                new MaasError(
+                    400,
+                    "IP address %s does not exist, or is not reserved by this user."
+                        .formatted(ip))));
     return JsonNodeFactory.instance.textNode("");
   }
 

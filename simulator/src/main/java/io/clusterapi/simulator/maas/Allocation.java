@@ -128,13 +128,12 @@ final class Allocation {
     List<String> sent = new ArrayList<>();
     StringBuilder constraints = new StringBuilder();
     form.values()
-        .forEach(
-            (name, values) -> {
-              sent.add("('%s', ['%s'])".formatted(name, String.join("', '", values)));
-              if (!name.equals("op") && !name.equals("agent_name") && !name.equals("comment")) {
-                constraints.append(name).append('=').append(String.join(",", values)).append(' ');
-              }
-            });
+        .forEach((name, values) -> {
+          sent.add("('%s', ['%s'])".formatted(name, String.join("', '", values)));
+          if (!name.equals("op") && !name.equals("agent_name") && !name.equals("comment")) {
+            constraints.append(name).append('=').append(String.join(",", values)).append(' ');
+          }
+        });
     return new MaasError(
         409,
         "No available machine matches constraints: "

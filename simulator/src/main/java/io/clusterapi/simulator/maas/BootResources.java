@@ -59,13 +59,12 @@ final class BootResources {
     return Stream.concat(
         PREINSTALLED.stream(),
         view.list(Inventory.SCOPE, UPLOAD).stream()
-            .map(
-                upload ->
-                    new Image(
-                        Integer.parseInt(upload.id()),
-                        upload.text("name"),
-                        upload.text("architecture"),
-                        upload.hidden().has("complete"))));
+            .map(upload ->
+                new Image(
+                    Integer.parseInt(upload.id()),
+                    upload.text("name"),
+                    upload.text("architecture"),
+                    upload.hidden().has("complete"))));
   }
 
   static JsonNode list(Call call) {
@@ -103,17 +102,15 @@ final class BootResources {
   static Image choose(View view, String asked, Resource machine) {
     Image named =
         findByName(view, asked)
-            .orElseThrow(
-                () ->
-                    MaasError.field(
-                        "distro_series",
-                        "'%s' is not a valid distro_series.  It should be one of: '', 'custom/ubuntu-2404-kube-v1.35.3'."
-                            .formatted(asked)));
+            .orElseThrow(() ->
+                MaasError.field(
+                    "distro_series",
+                    "'%s' is not a valid distro_series.  It should be one of: '', 'custom/ubuntu-2404-kube-v1.35.3'."
+                        .formatted(asked)));
     return all(view)
-        .filter(
-            image ->
-                image.name().equals(named.name())
-                    && Machines.hasArchitecture(machine, image.architecture()))
+        .filter(image ->
+            image.name().equals(named.name())
+                && Machines.hasArchitecture(machine, image.architecture()))
         .findFirst()
         .orElseThrow(
             () -> new MaasError(400, "Failed to render preseed: '" + named.system() + "'"));
@@ -128,14 +125,12 @@ final class BootResources {
     return all(view)
         .filter(image -> image.series().equals(wanted) || image.name().equals(wanted))
         .findFirst()
-        .or(
-            () ->
-                all(view)
-                    .filter(
-                        image ->
-                            !wanted.isEmpty()
-                                && !image.system().equals("ubuntu")
-                                && image.series().startsWith(wanted))
-                    .max(Comparator.comparing(Image::series)));
+        .or(() ->
+            all(view)
+                .filter(image ->
+                    !wanted.isEmpty()
+                        && !image.system().equals("ubuntu")
+                        && image.series().startsWith(wanted))
+                .max(Comparator.comparing(Image::series)));
   }
 }

@@ -129,21 +129,20 @@ final class DnsResources {
 
   private static Resource applied(Resource resource, Call call) {
     Form form = call.form();
-    return resource.with(
-        shown -> {
-          if (form.has("address_ttl")) {
-            shown.put("address_ttl", form.number("address_ttl"));
+    return resource.with(shown -> {
+      if (form.has("address_ttl")) {
+        shown.put("address_ttl", form.number("address_ttl"));
+      }
+      if (form.has("ip_addresses")) {
+        ArrayNode addresses = shown.putArray("ip_addresses");
+        for (String address : form.list("ip_addresses")) {
+          if (!ADDRESS.matcher(address).matches()) {
+            throw MaasError.field("ip_addresses", "Enter a valid IPv4 or IPv6 address.");
           }
-          if (form.has("ip_addresses")) {
-            ArrayNode addresses = shown.putArray("ip_addresses");
-            for (String address : form.list("ip_addresses")) {
-              if (!ADDRESS.matcher(address).matches()) {
-                throw MaasError.field("ip_addresses", "Enter a valid IPv4 or IPv6 address.");
-              }
-              addresses.add(Addresses.link(call, address));
-            }
-          }
-        });
+          addresses.add(Addresses.link(call, address));
+        }
+      }
+    });
   }
 
   private static String checked(String fqdn) {
@@ -173,10 +172,9 @@ final class DnsResources {
     Resource sequence =
         transaction
             .find(Inventory.SCOPE, SEQUENCE, SEQUENCE)
-            .orElseGet(
-                () ->
-                    transaction.create(
-                        Inventory.SCOPE, SEQUENCE, SEQUENCE, object("last", 0), object()));
+            .orElseGet(() ->
+                transaction.create(
+                    Inventory.SCOPE, SEQUENCE, SEQUENCE, object("last", 0), object()));
     int next = sequence.shown().path("last").asInt() + 1;
     transaction.put(sequence.with(shown -> shown.put("last", next)));
     return next;

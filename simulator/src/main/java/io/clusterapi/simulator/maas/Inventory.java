@@ -78,16 +78,15 @@ final class Inventory {
 
   /** Puts the machines into the racks, once. */
   static void install(World world, int machines) {
-    world.write(
-        transaction -> {
-          if (transaction.list(SCOPE, MACHINE).isEmpty()) {
-            for (int i = 0; i < machines + FAULTY_MACHINES; i++) {
-              ObjectNode shown = machine(i, i < machines ? tag(i) : FAULTY);
-              transaction.create(SCOPE, MACHINE, systemId(i), shown, object("deployments", 0));
-            }
-          }
-          return null;
-        });
+    world.write(transaction -> {
+      if (transaction.list(SCOPE, MACHINE).isEmpty()) {
+        for (int i = 0; i < machines + FAULTY_MACHINES; i++) {
+          ObjectNode shown = machine(i, i < machines ? tag(i) : FAULTY);
+          transaction.create(SCOPE, MACHINE, systemId(i), shown, object("deployments", 0));
+        }
+      }
+      return null;
+    });
   }
 
   private static String tag(int number) {

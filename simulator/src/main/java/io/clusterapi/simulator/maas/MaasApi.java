@@ -108,9 +108,8 @@ final class MaasApi implements CloudApi {
                   moment(verdict),
                   view ->
                       operation.act().apply(new Call(call.user(), call.form(), call.id(), view)))
-              : world.write(
-                  view ->
-                      operation.act().apply(new Call(call.user(), call.form(), call.id(), view)));
+              : world.write(view ->
+                  operation.act().apply(new Call(call.user(), call.form(), call.id(), view)));
       String body = answer.isTextual() ? answer.asText() : answer.toString();
       response = new CloudResponse(operation.status(), "application/json", body, Map.of());
     } catch (MaasError e) {

@@ -55,11 +55,10 @@ final class MaasEndpoints implements Endpoints {
 
   private void changed(Set<ResourceKey> keys) {
     if (keys.stream()
-        .noneMatch(
-            key ->
-                key.scope().equals(Inventory.SCOPE)
-                    && (key.type().equals(DnsResources.TYPE)
-                        || key.type().equals(Inventory.MACHINE)))) {
+        .noneMatch(key ->
+            key.scope().equals(Inventory.SCOPE)
+                && (key.type().equals(DnsResources.TYPE)
+                    || key.type().equals(Inventory.MACHINE)))) {
       return;
     }
     // Computed under the lock: of two commits at once, the later look must win.

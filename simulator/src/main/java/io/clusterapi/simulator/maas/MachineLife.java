@@ -92,14 +92,12 @@ final class MachineLife {
     }
     return transaction.put(
         broken
-            .with(
-                shown ->
-                    shown
-                        .put("owner", machine.text("owner"))
-                        .set("owner_data", machine.shown().path("owner_data")))
-            .withHidden(
-                hidden ->
-                    hidden.put(Machines.WAS_DEPLOYED, Status.of(machine) == Status.DEPLOYED)));
+            .with(shown ->
+                shown
+                    .put("owner", machine.text("owner"))
+                    .set("owner_data", machine.shown().path("owner_data")))
+            .withHidden(hidden ->
+                hidden.put(Machines.WAS_DEPLOYED, Status.of(machine) == Status.DEPLOYED)));
   }
 
   private Resource end(Transaction transaction, Resource machine, Status status, String message) {
@@ -113,14 +111,13 @@ final class MachineLife {
   }
 
   void power(Transaction transaction, Resource machine, boolean on) {
-    transaction.afterCommit(
-        () -> {
-          if (on) {
-            powerOn(machine);
-          } else {
-            registry.powerOff(system(machine));
-          }
-        });
+    transaction.afterCommit(() -> {
+      if (on) {
+        powerOn(machine);
+      } else {
+        registry.powerOff(system(machine));
+      }
+    });
   }
 
   private void powerOn(Resource machine) {
@@ -158,14 +155,13 @@ final class MachineLife {
     scheduler.after(
         delay,
         () ->
-            world.write(
-                transaction -> {
-                  transaction
-                      .find(machine.key())
-                      .filter(now -> system(now).equals(system))
-                      .ifPresent(now -> act.accept(transaction, now));
-                  return null;
-                }));
+            world.write(transaction -> {
+              transaction
+                  .find(machine.key())
+                  .filter(now -> system(now).equals(system))
+                  .ifPresent(now -> act.accept(transaction, now));
+              return null;
+            }));
   }
 
   /** Takes up what was under way when the simulator stopped, and switches the machines on. */

@@ -86,24 +86,22 @@ final class Machines {
       throw new MaasError(409, "Cannot set workload annotation: it hasn't been acquired.");
     }
     Resource changed =
-        machine.with(
-            shown -> {
-              ObjectNode data = shown.withObjectProperty("owner_data");
-              call.form()
-                  .values()
-                  .forEach(
-                      (name, values) -> {
-                        if (name.equals("op")) {
-                          return;
-                        }
-                        String value = values.getLast();
-                        if (value.isEmpty()) {
-                          data.remove(name);
-                        } else {
-                          data.put(name, value);
-                        }
-                      });
-            });
+        machine.with(shown -> {
+          ObjectNode data = shown.withObjectProperty("owner_data");
+          call.form()
+              .values()
+              .forEach((name, values) -> {
+                if (name.equals("op")) {
+                  return;
+                }
+                String value = values.getLast();
+                if (value.isEmpty()) {
+                  data.remove(name);
+                } else {
+                  data.put(name, value);
+                }
+              });
+        });
     return show(call.transaction().put(changed));
   }
 
@@ -125,22 +123,20 @@ final class Machines {
     String address = Addresses.assign(call.transaction(), machine);
     Resource deploying =
         set(machine, Status.DEPLOYING, "Deploying")
-            .with(
-                shown -> {
-                  // MAAS does not read the parameter osystem.
-                  shown.put("osystem", image.system());
-                  shown.put("distro_series", image.series());
-                  shown.put("ephemeral_deploy", form.flag("ephemeral_deploy"));
-                  shown.put("power_state", "on");
-                  shown.set("ip_addresses", array(address));
-                })
-            .withHidden(
-                hidden -> {
-                  hidden.put("userData", userData.replaceAll("\\s", ""));
-                  hidden.put("kubernetesVersion", Inventory.kubernetesVersion(image.name()));
-                  hidden.put("incompleteImage", !image.complete());
-                  hidden.put("deployments", hidden.path("deployments").asInt() + 1);
-                });
+            .with(shown -> {
+              // MAAS does not read the parameter osystem.
+              shown.put("osystem", image.system());
+              shown.put("distro_series", image.series());
+              shown.put("ephemeral_deploy", form.flag("ephemeral_deploy"));
+              shown.put("power_state", "on");
+              shown.set("ip_addresses", array(address));
+            })
+            .withHidden(hidden -> {
+              hidden.put("userData", userData.replaceAll("\\s", ""));
+              hidden.put("kubernetesVersion", Inventory.kubernetesVersion(image.name()));
+              hidden.put("incompleteImage", !image.complete());
+              hidden.put("deployments", hidden.path("deployments").asInt() + 1);
+            });
     call.transaction().put(deploying);
     life.deploy(call.transaction(), deploying);
     // MAAS answers before it assigns the address and powers the machine on.
@@ -251,32 +247,29 @@ final class Machines {
   }
 
   static Resource set(Resource machine, Status status, String message) {
-    return machine.with(
-        shown -> {
-          shown.put("status", status.code());
-          shown.put("status_name", status.text());
-          shown.put("status_message", message);
-        });
+    return machine.with(shown -> {
+      shown.put("status", status.code());
+      shown.put("status_name", status.text());
+      shown.put("status_message", message);
+    });
   }
 
   /** Nothing of a deployment is left. */
   static Resource cleared(Resource machine, Status status, String message) {
     return set(machine, status, message)
-        .with(
-            shown -> {
-              shown.put("owner", "").put("osystem", "").put("distro_series", "");
-              shown.put("power_state", "off");
-              shown.set("owner_data", object());
-              shown.set("ip_addresses", array());
-              shown.remove("swap_size");
-              shown.remove("ephemeral_deploy");
-            })
-        .withHidden(
-            hidden -> {
-              hidden.remove("agentName");
-              hidden.remove(WAS_DEPLOYED);
-              hidden.remove("userData");
-              hidden.remove("kubernetesVersion");
-            });
+        .with(shown -> {
+          shown.put("owner", "").put("osystem", "").put("distro_series", "");
+          shown.put("power_state", "off");
+          shown.set("owner_data", object());
+          shown.set("ip_addresses", array());
+          shown.remove("swap_size");
+          shown.remove("ephemeral_deploy");
+        })
+        .withHidden(hidden -> {
+          hidden.remove("agentName");
+          hidden.remove(WAS_DEPLOYED);
+          hidden.remove("userData");
+          hidden.remove("kubernetesVersion");
+        });
   }
 }

@@ -42,25 +42,23 @@ final class VmHosts {
     Form form = call.form();
     return call.view().list(Inventory.SCOPE, TYPE).stream()
         .map(host -> host.shown().path("zone"))
-        .filter(
-            zone ->
-                form.text("zone").isEmpty() || form.text("zone").equals(zone.path("name").asText()))
+        .filter(zone ->
+            form.text("zone").isEmpty() || form.text("zone").equals(zone.path("name").asText()))
         .findFirst()
-        .map(
-            zone -> {
-              long bytes = Math.max(8, diskGigabytes) * 1_000_000_000L;
-              ObjectNode shown = Inventory.machine(number, Inventory.WORKER);
-              shown.put("cpu_count", form.number("cpu_count")).put("memory", form.number("mem"));
-              shown.put("storage", bytes / 1e6);
-              shown.set("blockdevice_set", array(Inventory.disk("sda", bytes, "/")));
-              shown.set("zone", zone.deepCopy());
-              return call.transaction()
-                  .create(
-                      Inventory.SCOPE,
-                      Inventory.MACHINE,
-                      Inventory.systemId(number),
-                      shown,
-                      object("deployments", 0));
-            });
+        .map(zone -> {
+          long bytes = Math.max(8, diskGigabytes) * 1_000_000_000L;
+          ObjectNode shown = Inventory.machine(number, Inventory.WORKER);
+          shown.put("cpu_count", form.number("cpu_count")).put("memory", form.number("mem"));
+          shown.put("storage", bytes / 1e6);
+          shown.set("blockdevice_set", array(Inventory.disk("sda", bytes, "/")));
+          shown.set("zone", zone.deepCopy());
+          return call.transaction()
+              .create(
+                  Inventory.SCOPE,
+                  Inventory.MACHINE,
+                  Inventory.systemId(number),
+                  shown,
+                  object("deployments", 0));
+        });
   }
 }

@@ -83,23 +83,21 @@ final class CloudInit {
       steps.add(this::runNodeadm);
     }
     return steps(steps, 0, new boolean[1])
-        .thenAccept(
-            failed -> {
-              if (poweredOn.getAsBoolean()) {
-                log.accept(failed ? "cloud-init: finished with errors" : "cloud-init: finished");
-                machine.files().write(FINISHED, failed ? "with errors\n" : "\n");
-              }
-            });
+        .thenAccept(failed -> {
+          if (poweredOn.getAsBoolean()) {
+            log.accept(failed ? "cloud-init: finished with errors" : "cloud-init: finished");
+            machine.files().write(FINISHED, failed ? "with errors\n" : "\n");
+          }
+        });
   }
 
   private CompletionStage<CommandResult> runNodeadm() {
     return kubeadm
         .nodeadm(machine, nodeConfigs)
-        .thenApply(
-            result -> {
-              log.accept("nodeadm: " + result.output());
-              return result;
-            });
+        .thenApply(result -> {
+          log.accept("nodeadm: " + result.output());
+          return result;
+        });
   }
 
   /** The commands of a section share their variables, and an exit skips the remaining ones. */
@@ -117,11 +115,10 @@ final class CloudInit {
             }
             return result;
           };
-      steps.add(
-          () ->
-              ended.get()
-                  ? CompletableFuture.completedFuture(CommandResult.success(""))
-                  : run(section, command, variables).thenApply(noteEnd));
+      steps.add(() ->
+          ended.get()
+              ? CompletableFuture.completedFuture(CommandResult.success(""))
+              : run(section, command, variables).thenApply(noteEnd));
     }
     return steps;
   }
@@ -216,13 +213,11 @@ final class CloudInit {
         command instanceof String text
             ? shell.script(text, variables)
             : shell.command((List<String>) command);
-    return running.thenApply(
-        result -> {
-          if (!result.succeeded()) {
-            log.accept(
-                "cloud-init: ERROR: a " + section + " command ended with " + result.exitCode());
-          }
-          return result;
-        });
+    return running.thenApply(result -> {
+      if (!result.succeeded()) {
+        log.accept("cloud-init: ERROR: a " + section + " command ended with " + result.exitCode());
+      }
+      return result;
+    });
   }
 }

@@ -40,13 +40,12 @@ record CloudbaseInit(
     } catch (BootFailure e) {
       log.accept("cloudbase-init: ERROR: " + e.getMessage());
     }
-    return script.thenRun(
-        () -> {
-          if (poweredOn.getAsBoolean()) {
-            log.accept("cloudbase-init: finished");
-            machine.files().write(CloudInit.FINISHED, "\n");
-          }
-        });
+    return script.thenRun(() -> {
+      if (poweredOn.getAsBoolean()) {
+        log.accept("cloudbase-init: finished");
+        machine.files().write(CloudInit.FINISHED, "\n");
+      }
+    });
   }
 
   private CloudConfig read(String data) {
@@ -79,11 +78,10 @@ record CloudbaseInit(
     CompletionStage<Boolean> chain = CompletableFuture.completedFuture(true);
     for (String command : line.split("&&", -1)) {
       chain =
-          chain.thenCompose(
-              succeeded ->
-                  succeeded && poweredOn.getAsBoolean()
-                      ? run(command.strip())
-                      : CompletableFuture.completedFuture(false));
+          chain.thenCompose(succeeded ->
+              succeeded && poweredOn.getAsBoolean()
+                  ? run(command.strip())
+                  : CompletableFuture.completedFuture(false));
     }
     return chain;
   }

@@ -65,12 +65,11 @@ final class Ignition {
       log.accept("Ignition failed: " + e.getMessage());
       units = CompletableFuture.completedFuture(null);
     }
-    return units.thenRun(
-        () -> {
-          if (poweredOn.getAsBoolean()) {
-            machine.files().write(FINISHED, "{}\n");
-          }
-        });
+    return units.thenRun(() -> {
+      if (poweredOn.getAsBoolean()) {
+        machine.files().write(FINISHED, "{}\n");
+      }
+    });
   }
 
   private void collect(byte[] data, List<JsonNode> configs, int depth) {

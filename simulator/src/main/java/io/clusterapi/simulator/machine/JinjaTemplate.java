@@ -79,17 +79,16 @@ final class JinjaTemplate {
   /** Names with hyphens are also there with underscores, so that templates can write them. */
   private static Map<String, Object> withJinjaNames(Map<String, Object> metadata) {
     Map<String, Object> names = new LinkedHashMap<>();
-    metadata.forEach(
-        (name, value) -> {
-          Object shown = value;
-          if (value instanceof Map<?, ?> map) {
-            Map<String, Object> inner = new LinkedHashMap<>();
-            map.forEach((key, one) -> inner.put(String.valueOf(key), one));
-            shown = withJinjaNames(inner);
-          }
-          names.put(name, shown);
-          names.put(name.replace('-', '_'), shown);
-        });
+    metadata.forEach((name, value) -> {
+      Object shown = value;
+      if (value instanceof Map<?, ?> map) {
+        Map<String, Object> inner = new LinkedHashMap<>();
+        map.forEach((key, one) -> inner.put(String.valueOf(key), one));
+        shown = withJinjaNames(inner);
+      }
+      names.put(name, shown);
+      names.put(name.replace('-', '_'), shown);
+    });
     return names;
   }
 }

@@ -128,18 +128,17 @@ public final class MachineRegistry implements Machines {
       return;
     }
     boot(machine, source, line -> appendLog(machine.id(), power, line), () -> power.on)
-        .whenComplete(
-            (_, failure) -> {
-              machine.files().unload();
-              if (failure != null) {
-                // The message may quote user data, so only its kind is told.
-                appendLog(machine.id(), power, "cloud-init: broke off: " + failure.getClass());
-                LOG.log(
-                    Level.WARNING,
-                    "the boot of {0} broke off: {1}",
-                    new Object[] {machine.id(), failure.getClass().getName()});
-              }
-            });
+        .whenComplete((_, failure) -> {
+          machine.files().unload();
+          if (failure != null) {
+            // The message may quote user data, so only its kind is told.
+            appendLog(machine.id(), power, "cloud-init: broke off: " + failure.getClass());
+            LOG.log(
+                Level.WARNING,
+                "the boot of {0} broke off: {1}",
+                new Object[] {machine.id(), failure.getClass().getName()});
+          }
+        });
   }
 
   private CompletionStage<Void> boot(

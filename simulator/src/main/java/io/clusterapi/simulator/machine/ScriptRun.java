@@ -123,14 +123,13 @@ final class ScriptRun {
   private CompletionStage<Integer> untilExit(List<Step> steps, Frame frame) {
     return completedFuture(0)
         .thenCompose(_ -> steps(steps, 0, 0, frame))
-        .exceptionally(
-            failure -> {
-              if (failure.getCause() instanceof Exit exit) {
-                exited = true;
-                return exit.code;
-              }
-              throw new CompletionException(failure.getCause());
-            });
+        .exceptionally(failure -> {
+          if (failure.getCause() instanceof Exit exit) {
+            exited = true;
+            return exit.code;
+          }
+          throw new CompletionException(failure.getCause());
+        });
   }
 
   /** Runs commands whose assignments and exits do not reach this script. */
@@ -171,8 +170,7 @@ final class ScriptRun {
         ByteArrayOutputStream between = new ByteArrayOutputStream();
         yield subshell(alone(pipe.from()), frame.with(frame.input(), between))
             .thenCompose(
-                _ ->
-                    subshell(alone(pipe.to()), frame.with(between.toByteArray(), frame.output())));
+                _ -> subshell(alone(pipe.to()), frame.with(between.toByteArray(), frame.output())));
       }
       case Negation negation ->
           holds(alone(negation.command()), frame).thenApply(holds -> holds ? 1 : 0);
@@ -200,12 +198,10 @@ final class ScriptRun {
       throw broken("the simulated shell ends a loop after " + MOST_ROUNDS + " rounds");
     }
     return holds(loop.condition(), frame)
-        .thenCompose(
-            holds ->
-                holds == loop.until()
-                    ? completedFuture(0)
-                    : steps(loop.body(), 0, 0, frame)
-                        .thenCompose(_ -> loop(loop, round + 1, frame)));
+        .thenCompose(holds ->
+            holds == loop.until()
+                ? completedFuture(0)
+                : steps(loop.body(), 0, 0, frame).thenCompose(_ -> loop(loop, round + 1, frame)));
   }
 
   private CompletionStage<Integer> simple(Simple command, Frame frame) {
@@ -214,30 +210,28 @@ final class ScriptRun {
     command.input().ifPresent(all::add);
     command.output().ifPresent(all::add);
     return expand(all, frame)
-        .thenCompose(
-            words -> {
-              Optional<String> target = command.output().map(_ -> words.removeLast());
-              Optional<String> source = command.input().map(_ -> words.removeLast());
-              if (source.isPresent() && !files.exists(source.get())) {
-                log.accept("sh: cannot open " + source.get() + ": No such file");
-                return completedFuture(BROKEN);
-              }
-              byte[] input =
-                  source.flatMap(files::read).map(MachineFile::content).orElse(frame.input());
-              if (target.isEmpty()) {
-                return assignAndCall(words, frame.with(input, frame.output()));
-              }
-              ByteArrayOutputStream output = new ByteArrayOutputStream();
-              if (command.append()) {
-                files.read(target.get()).ifPresent(before -> output.writeBytes(before.content()));
-              }
-              return assignAndCall(words, frame.with(input, output))
-                  .thenApply(
-                      code -> {
-                        write(target.get(), output);
-                        return code;
-                      });
-            });
+        .thenCompose(words -> {
+          Optional<String> target = command.output().map(_ -> words.removeLast());
+          Optional<String> source = command.input().map(_ -> words.removeLast());
+          if (source.isPresent() && !files.exists(source.get())) {
+            log.accept("sh: cannot open " + source.get() + ": No such file");
+            return completedFuture(BROKEN);
+          }
+          byte[] input =
+              source.flatMap(files::read).map(MachineFile::content).orElse(frame.input());
+          if (target.isEmpty()) {
+            return assignAndCall(words, frame.with(input, frame.output()));
+          }
+          ByteArrayOutputStream output = new ByteArrayOutputStream();
+          if (command.append()) {
+            files.read(target.get()).ifPresent(before -> output.writeBytes(before.content()));
+          }
+          return assignAndCall(words, frame.with(input, output))
+              .thenApply(code -> {
+                write(target.get(), output);
+                return code;
+              });
+        });
   }
 
   private void write(String path, ByteArrayOutputStream output) {
@@ -313,11 +307,10 @@ final class ScriptRun {
       case Substitution substitution -> {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         yield subshell(substitution.steps(), frame.with(frame.input(), output))
-            .thenApply(
-                code -> {
-                  substitutionCode = code;
-                  return output.toString(UTF_8).replaceFirst("\\n+\\z", "");
-                });
+            .thenApply(code -> {
+              substitutionCode = code;
+              return output.toString(UTF_8).replaceFirst("\\n+\\z", "");
+            });
       }
       case Sum sum -> {
         String number = value(new Variable(sum.name(), false), frame);

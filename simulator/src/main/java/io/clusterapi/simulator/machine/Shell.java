@@ -86,11 +86,10 @@ final class Shell {
     Matcher conditional = CONDITIONAL.matcher(text.strip());
     if (conditional.matches() && isUnderstood(conditional.group(1))) {
       return script(conditional.group(1), variables, arguments, depth + 1)
-          .thenCompose(
-              test ->
-                  test.succeeded()
-                      ? script(conditional.group(2), variables, arguments, depth + 1)
-                      : done(0, ""));
+          .thenCompose(test ->
+              test.succeeded()
+                  ? script(conditional.group(2), variables, arguments, depth + 1)
+                  : done(0, ""));
     }
     Optional<NodeTools> tools = kubeadm.tools().filter(_ -> text.contains(RESTORE));
     List<ShellScript.Step> steps;
@@ -114,11 +113,10 @@ final class Shell {
   private ScriptRun.Programs usualPrograms(int depth) {
     return (words, _, output) ->
         execute(words, depth)
-            .thenApply(
-                result -> {
-                  output.writeBytes(result.output().getBytes(StandardCharsets.UTF_8));
-                  return result.exitCode();
-                });
+            .thenApply(result -> {
+              output.writeBytes(result.output().getBytes(StandardCharsets.UTF_8));
+              return result.exitCode();
+            });
   }
 
   /** A script ends with its machine's power. */
@@ -169,11 +167,10 @@ final class Shell {
     return running
         .exceptionally(
             failure -> CommandResult.failure(1, "kubeadm broke off: " + failure.getMessage()))
-        .thenApply(
-            result -> {
-              result.output().lines().forEach(log);
-              return result;
-            });
+        .thenApply(result -> {
+          result.output().lines().forEach(log);
+          return result;
+        });
   }
 
   private static List<String> withoutSecrets(List<String> arguments) {

@@ -65,14 +65,13 @@ final class ShellScript {
     /** The value of a word of a simple script, which has only text and variables. */
     String expand(Map<String, String> variables) {
       return pieces.stream()
-          .map(
-              piece ->
-                  switch (piece) {
-                    case Text(String text) -> text;
-                    case Variable variable -> variables.getOrDefault(variable.name(), "");
-                    case Sum _, Substitution _ ->
-                        throw new IllegalStateException("not a word of a simple script");
-                  })
+          .map(piece ->
+              switch (piece) {
+                case Text(String text) -> text;
+                case Variable variable -> variables.getOrDefault(variable.name(), "");
+                case Sum _, Substitution _ ->
+                    throw new IllegalStateException("not a word of a simple script");
+              })
           .collect(Collectors.joining());
     }
   }

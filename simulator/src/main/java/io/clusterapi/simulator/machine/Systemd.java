@@ -77,20 +77,18 @@ final class Systemd {
     CompletionStage<Boolean> ready = CompletableFuture.completedFuture(!masked.contains(name));
     for (String other : earlier) {
       ready =
-          ready.thenCompose(
-              well ->
-                  start(other).thenApply(active -> well && (active || !required.contains(other))));
+          ready.thenCompose(well ->
+              start(other).thenApply(active -> well && (active || !required.contains(other))));
     }
     return ready
         .thenCompose(well -> well ? run(name) : CompletableFuture.completedFuture(false))
-        .thenApply(
-            active -> {
-              started.put(name, CompletableFuture.completedFuture(active));
-              if (!active && !masked.contains(name)) {
-                log.accept("[FAILED] Failed to start " + name + ".");
-              }
-              return active;
-            });
+        .thenApply(active -> {
+          started.put(name, CompletableFuture.completedFuture(active));
+          if (!active && !masked.contains(name)) {
+            log.accept("[FAILED] Failed to start " + name + ".");
+          }
+          return active;
+        });
   }
 
   private CompletionStage<Boolean> run(String name) {
@@ -110,13 +108,12 @@ final class Systemd {
     for (String key : List.of("ExecStartPre", "ExecStart", "ExecStartPost")) {
       for (String command : values(name, key)) {
         result =
-            result.thenCompose(
-                well ->
-                    well
-                        ? script
-                            .execute(command.replaceFirst("^[-+!]+", ""))
-                            .thenApply(ended -> ended.succeeded() || command.startsWith("-"))
-                        : CompletableFuture.completedFuture(false));
+            result.thenCompose(well ->
+                well
+                    ? script
+                        .execute(command.replaceFirst("^[-+!]+", ""))
+                        .thenApply(ended -> ended.succeeded() || command.startsWith("-"))
+                    : CompletableFuture.completedFuture(false));
       }
     }
     return result;

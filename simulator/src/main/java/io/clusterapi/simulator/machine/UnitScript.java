@@ -164,10 +164,9 @@ final class UnitScript {
   private String fillVariables(String text) {
     return VARIABLE
         .matcher(text)
-        .replaceAll(
-            name ->
-                Matcher.quoteReplacement(
-                    variables.getOrDefault(name.group(name.group(1) == null ? 2 : 1), "")));
+        .replaceAll(name ->
+            Matcher.quoteReplacement(
+                variables.getOrDefault(name.group(name.group(1) == null ? 2 : 1), "")));
   }
 
   private CompletionStage<CommandResult> rewrite(

@@ -80,22 +80,20 @@ public final class RegistryApi implements CloudApi {
       return error(422, 42201, "Invalid schema");
     }
     String id =
-        world.write(
-            transaction -> {
-              Collection<Resource> all = transaction.list(SCOPE, SCHEMA);
-              return all.stream()
-                  .filter(one -> one.text(SCHEMA).equals(schema))
-                  .findFirst()
-                  .orElseGet(
-                      () ->
-                          transaction.create(
-                              SCOPE,
-                              SCHEMA,
-                              Integer.toString(all.size() + 1),
-                              object(SCHEMA, schema),
-                              object()))
-                  .id();
-            });
+        world.write(transaction -> {
+          Collection<Resource> all = transaction.list(SCOPE, SCHEMA);
+          return all.stream()
+              .filter(one -> one.text(SCHEMA).equals(schema))
+              .findFirst()
+              .orElseGet(() ->
+                  transaction.create(
+                      SCOPE,
+                      SCHEMA,
+                      Integer.toString(all.size() + 1),
+                      object(SCHEMA, schema),
+                      object()))
+              .id();
+        });
     return json(200, object("id", Integer.parseInt(id)).toString());
   }
 

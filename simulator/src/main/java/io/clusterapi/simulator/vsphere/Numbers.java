@@ -14,14 +14,13 @@ final class Numbers {
     Resource sequence =
         transaction
             .find(VSphereCloud.SCOPE, TYPE, name)
-            .orElseGet(
-                () ->
-                    transaction.create(
-                        VSphereCloud.SCOPE,
-                        TYPE,
-                        name,
-                        JsonNodeFactory.instance.objectNode().put("next", first),
-                        JsonNodeFactory.instance.objectNode()));
+            .orElseGet(() ->
+                transaction.create(
+                    VSphereCloud.SCOPE,
+                    TYPE,
+                    name,
+                    JsonNodeFactory.instance.objectNode().put("next", first),
+                    JsonNodeFactory.instance.objectNode()));
     int number = sequence.shown().path("next").asInt();
     transaction.put(sequence.with(shown -> shown.put("next", number + 1)));
     return number;

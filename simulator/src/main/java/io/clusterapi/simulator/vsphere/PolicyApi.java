@@ -145,14 +145,12 @@ final class PolicyApi {
       result.add(entity.named("object"));
       vm.shown()
           .path("disks")
-          .forEach(
-              disk -> {
-                if (disk.path("key").asText().equals(key[1]) && disk.hasNonNull("policy")) {
-                  result.add(
-                      Element.of(
-                          "profileId", Element.text("uniqueId", disk.path("policy").asText())));
-                }
-              });
+          .forEach(disk -> {
+            if (disk.path("key").asText().equals(key[1]) && disk.hasNonNull("policy")) {
+              result.add(
+                  Element.of("profileId", Element.text("uniqueId", disk.path("policy").asText())));
+            }
+          });
       results.add(Element.of("returnval", "", result));
     }
     return results;

@@ -168,13 +168,11 @@ final class PropertyCollector {
         .find(item.parent())
         .ifPresent(up -> values.put("parent", Element.referenceValue(up.type(), up.moref())));
     item.facts()
-        .forEach(
-            (name, moref) ->
-                inventory
-                    .find(moref)
-                    .ifPresent(
-                        other ->
-                            values.put(name, Element.referenceValue(other.type(), other.moref()))));
+        .forEach((name, moref) ->
+            inventory
+                .find(moref)
+                .ifPresent(other ->
+                    values.put(name, Element.referenceValue(other.type(), other.moref()))));
     for (String text : new String[] {"key", "uuid"}) {
       if (!item.fact(text).isEmpty()) {
         values.put(text, string(item.fact(text)));

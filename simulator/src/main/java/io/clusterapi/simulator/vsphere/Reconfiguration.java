@@ -45,15 +45,14 @@ final class Reconfiguration {
       String key = option.at("key");
       String value = option.at("value");
       vm =
-          vm.withHidden(
-              hidden -> {
-                ObjectNode all = (ObjectNode) hidden.get("extraConfig");
-                if (value.isEmpty()) {
-                  all.remove(key);
-                } else {
-                  all.put(key, value);
-                }
-              });
+          vm.withHidden(hidden -> {
+            ObjectNode all = (ObjectNode) hidden.get("extraConfig");
+            if (value.isEmpty()) {
+              all.remove(key);
+            } else {
+              all.put(key, value);
+            }
+          });
     }
     if (Boolean.parseBoolean(config.at("vAppConfigRemoved"))) {
       vm = vm.with(shown -> shown.put("ovfSettings", false));
@@ -155,11 +154,10 @@ final class Reconfiguration {
                 .formatted(0x80 | number >> 16 & 0x3f, number >> 8 & 0xff, number & 0xff)
             : asked;
     vm =
-        vm.with(
-            shown -> {
-              ArrayNode nics = (ArrayNode) shown.get("nics");
-              nics.add(object("key", FIRST_CARD + nics.size(), "network", network, "mac", mac));
-            });
+        vm.with(shown -> {
+          ArrayNode nics = (ArrayNode) shown.get("nics");
+          nics.add(object("key", FIRST_CARD + nics.size(), "network", network, "mac", mac));
+        });
   }
 
   private void disk(String operation, Element device, String policy) {
@@ -170,11 +168,10 @@ final class Reconfiguration {
         Long.parseLong(device.at("capacityInKB").isEmpty() ? "0" : device.at("capacityInKB"));
     if (operation.equals("add")) {
       vm =
-          vm.with(
-              shown -> {
-                ArrayNode disks = (ArrayNode) shown.get("disks");
-                disks.add(object("key", FIRST_DISK + disks.size(), "capacityInKB", size));
-              });
+          vm.with(shown -> {
+            ArrayNode disks = (ArrayNode) shown.get("disks");
+            disks.add(object("key", FIRST_DISK + disks.size(), "capacityInKB", size));
+          });
       return;
     }
     if (device.at("backing.fileName").isEmpty()) {
@@ -185,9 +182,8 @@ final class Reconfiguration {
         Documents.items(vm.shown().path("disks"))
             .filter(disk -> disk.path("key").asText().equals(key))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new VimFault("InvalidDeviceSpec", "There is no device with key " + key + "."));
+            .orElseThrow(() ->
+                new VimFault("InvalidDeviceSpec", "There is no device with key " + key + "."));
     long present = found.path("capacityInKB").asLong();
     boolean linked = vm.shown().path("linked").asBoolean();
     if (size < present || (linked && size != present)) {
@@ -197,11 +193,10 @@ final class Reconfiguration {
               .formatted(present, size, linked ? ": it is of a linked clone" : ""));
     }
     vm =
-        vm.with(
-            shown ->
-                Documents.items(shown.path("disks"))
-                    .filter(disk -> disk.path("key").asText().equals(key))
-                    .forEach(disk -> changed((ObjectNode) disk, size, policy)));
+        vm.with(shown ->
+            Documents.items(shown.path("disks"))
+                .filter(disk -> disk.path("key").asText().equals(key))
+                .forEach(disk -> changed((ObjectNode) disk, size, policy)));
   }
 
   private static void changed(ObjectNode disk, long size, String policy) {

@@ -119,11 +119,10 @@ final class SoapApi {
     VimActions.Write write =
         actions
             .write(call.name())
-            .orElseThrow(
-                () ->
-                    new VimFault(
-                        "MethodNotFound",
-                        "The method " + call.name() + " is not part of the simulated vCenter."));
+            .orElseThrow(() ->
+                new VimFault(
+                    "MethodNotFound",
+                    "The method " + call.name() + " is not part of the simulated vCenter."));
     return ok(call, world.write(change -> write.answer(change, self, call)), Map.of());
   }
 

@@ -71,16 +71,10 @@ final class TaggingApi {
       Matcher tag = TAG.matcher(request.path());
       if (tag.matches()) {
         return Tags.find(tag.group(1))
-            .map(
-                found ->
-                    value(
-                        Documents.object(
-                            "id",
-                            found.id(),
-                            "name",
-                            found.name(),
-                            "category_id",
-                            found.category())))
+            .map(found ->
+                value(
+                    Documents.object(
+                        "id", found.id(), "name", found.name(), "category_id", found.category())))
             .orElseGet(() -> error(404, "not_found", "There is no tag " + tag.group(1)));
       }
       Matcher category = CATEGORY.matcher(request.path());

@@ -68,19 +68,17 @@ final class Tasks {
       return; // cancelled
     }
     try {
-      world.write(
-          transaction -> {
-            String result = act.apply(transaction, key.id());
-            set(transaction, key, shown -> shown.put("state", "success").put("result", result));
-            return null;
-          });
+      world.write(transaction -> {
+        String result = act.apply(transaction, key.id());
+        set(transaction, key, shown -> shown.put("state", "success").put("result", result));
+        return null;
+      });
     } catch (VimFault fault) {
-      world.write(
-          transaction -> {
-            failed.accept(transaction);
-            set(transaction, key, shown -> error(shown, fault));
-            return null;
-          });
+      world.write(transaction -> {
+        failed.accept(transaction);
+        set(transaction, key, shown -> error(shown, fault));
+        return null;
+      });
     }
     forgetLater(key);
   }
@@ -94,11 +92,10 @@ final class Tasks {
     scheduler.after(
         VISIBLE,
         () ->
-            world.write(
-                transaction -> {
-                  transaction.delete(key);
-                  return null;
-                }));
+            world.write(transaction -> {
+              transaction.delete(key);
+              return null;
+            }));
   }
 
   private static void set(Transaction transaction, ResourceKey key, Consumer<ObjectNode> change) {
@@ -128,13 +125,12 @@ final class Tasks {
   /** Tasks that were under way when the simulator stopped have failed, as after a vCenter crash. */
   void resume() {
     for (Resource task : world.everywhere(VSphereCloud.CLOUD, TYPE)) {
-      world.write(
-          transaction -> {
-            if (task.text("state").equals("running")) {
-              error(transaction, task, "SystemError", "vCenter was restarted during the task.");
-            }
-            return null;
-          });
+      world.write(transaction -> {
+        if (task.text("state").equals("running")) {
+          error(transaction, task, "SystemError", "vCenter was restarted during the task.");
+        }
+        return null;
+      });
       forgetLater(task.key());
     }
   }

@@ -38,12 +38,10 @@ final class VimActions {
     reads.put("FindByUuid", (view, _, call) -> byUuid(view, call));
     reads.put(
         "RetrievePropertiesEx",
-        (view, _, call) ->
-            List.of(Element.of("returnval", "", properties.retrieve(view, call))));
+        (view, _, call) -> List.of(Element.of("returnval", "", properties.retrieve(view, call))));
     reads.put(
         "ContinueRetrievePropertiesEx",
-        (_, _, call) ->
-            List.of(Element.of("returnval", "", properties.next(call.at("token")))));
+        (_, _, call) -> List.of(Element.of("returnval", "", properties.next(call.at("token")))));
     writes.put("CloneVM_Task", (change, self, call) -> task(clones.clone(change, self, call)));
     writes.put(
         "ReconfigVM_Task", (change, self, call) -> task(machines.reconfigure(change, self, call)));
@@ -94,18 +92,17 @@ final class VimActions {
     Optional<Inventory.Item> folder = inventory.at(whole.substring(0, slash));
     String name = whole.substring(slash + 1);
     return folder
-        .flatMap(
-            in ->
-                view
-                    .list(
-                        VSphereCloud.SCOPE,
-                        VirtualMachines.TYPE,
-                        vm ->
-                            vm.text("folder").equals(in.moref())
-                                && vm.text("name").equals(name)
-                                && !vm.shown().path("creating").asBoolean())
-                    .stream()
-                    .findFirst())
+        .flatMap(in ->
+            view
+                .list(
+                    VSphereCloud.SCOPE,
+                    VirtualMachines.TYPE,
+                    vm ->
+                        vm.text("folder").equals(in.moref())
+                            && vm.text("name").equals(name)
+                            && !vm.shown().path("creating").asBoolean())
+                .stream()
+                .findFirst())
         .map(vm -> found(VirtualMachines.TYPE, vm.id()))
         .orElse(List.of());
   }

@@ -66,10 +66,8 @@ final class VirtualAddresses implements Endpoints {
     return asked.host().startsWith(BALANCED)
         && machine.files().list(KUBEADM).stream()
             .flatMap(path -> machine.files().readText(path).stream())
-            .anyMatch(
-                text ->
-                    text.contains("controlPlane")
-                        && text.contains(asked.host() + ":" + asked.port()));
+            .anyMatch(text ->
+                text.contains("controlPlane") && text.contains(asked.host() + ":" + asked.port()));
   }
 
   private boolean announces(Machine machine, Address asked) {

@@ -99,11 +99,10 @@ final class VirtualMachines {
           Resource on =
               later.put(vm.with(shown -> shown.put("powerState", "poweredOn").put("host", host)));
           Resource booted = later.put(new GuestNetwork(later, on).configured());
-          later.afterCommit(
-              () -> {
-                machines.powerOn(booted);
-                scheduler.after(settings.guestDelay(), () -> toolsRunning(booted.key()));
-              });
+          later.afterCommit(() -> {
+            machines.powerOn(booted);
+            scheduler.after(settings.guestDelay(), () -> toolsRunning(booted.key()));
+          });
         });
   }
 
@@ -126,13 +125,12 @@ final class VirtualMachines {
   }
 
   private void toolsRunning(ResourceKey key) {
-    world.write(
-        transaction -> {
-          find(transaction, key.id())
-              .filter(vm -> vm.text("powerState").equals("poweredOn"))
-              .ifPresent(vm -> transaction.put(vm.with(shown -> shown.put("tools", true))));
-          return null;
-        });
+    world.write(transaction -> {
+      find(transaction, key.id())
+          .filter(vm -> vm.text("powerState").equals("poweredOn"))
+          .ifPresent(vm -> transaction.put(vm.with(shown -> shown.put("tools", true))));
+      return null;
+    });
   }
 
   String powerOff(Transaction transaction, String moref) {
@@ -155,11 +153,10 @@ final class VirtualMachines {
   private void off(Transaction transaction, Resource vm) {
     Resource off =
         transaction.put(
-            vm.with(
-                shown -> {
-                  shown.put("powerState", "poweredOff");
-                  shown.remove("tools");
-                }));
+            vm.with(shown -> {
+              shown.put("powerState", "poweredOff");
+              shown.remove("tools");
+            }));
     transaction.afterCommit(() -> machines.powerOff(off));
   }
 
@@ -174,18 +171,16 @@ final class VirtualMachines {
           "ToolsUnavailable",
           "Cannot complete operation because VMware Tools is not running in this virtual machine.");
     }
-    transaction.afterCommit(
-        () ->
-            scheduler.after(
-                settings.guestDelay(),
-                () ->
-                    world.write(
-                        later -> {
-                          find(later, moref)
-                              .filter(one -> one.text("powerState").equals("poweredOn"))
-                              .ifPresent(one -> off(later, one));
-                          return null;
-                        })));
+    transaction.afterCommit(() ->
+        scheduler.after(
+            settings.guestDelay(),
+            () ->
+                world.write(later -> {
+                  find(later, moref)
+                      .filter(one -> one.text("powerState").equals("poweredOn"))
+                      .ifPresent(one -> off(later, one));
+                  return null;
+                })));
   }
 
   /** Destroy_Task: refused while it is switched on, and of a template that is somebody's. */
@@ -234,11 +229,10 @@ final class VirtualMachines {
   void resume() {
     for (Resource vm : world.everywhere(VSphereCloud.CLOUD, TYPE)) {
       if (vm.shown().path("creating").asBoolean()) {
-        world.write(
-            transaction -> {
-              transaction.delete(vm.key());
-              return null;
-            });
+        world.write(transaction -> {
+          transaction.delete(vm.key());
+          return null;
+        });
       } else if (vm.text("powerState").equals("poweredOn")) {
         machines.powerOn(vm);
       } else {

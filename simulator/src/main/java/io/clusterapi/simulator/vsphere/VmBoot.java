@@ -34,9 +34,8 @@ final class VmBoot implements BootSource {
     JsonNode given = info.metadata();
     given
         .properties()
-        .forEach(
-            entry ->
-                metadata.put(entry.getKey(), JSON.convertValue(entry.getValue(), Object.class)));
+        .forEach(entry ->
+            metadata.put(entry.getKey(), JSON.convertValue(entry.getValue(), Object.class)));
     String hostname = given.path("local-hostname").asText("");
     if (!hostname.isEmpty()) {
       metadata.putIfAbsent("hostname", hostname);

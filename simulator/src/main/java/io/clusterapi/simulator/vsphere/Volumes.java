@@ -66,8 +66,7 @@ final class Volumes {
             "volume", volume.id(),
             "file", volume.text("file"));
     transaction.put(vm.with(shown -> shown.withArrayProperty("disks").add(disk)));
-    return tasks.begin(
-        transaction, "AttachDisk_Task", moref, delay, (_, _) -> "", _ -> {});
+    return tasks.begin(transaction, "AttachDisk_Task", moref, delay, (_, _) -> "", _ -> {});
   }
 
   /** Deletes the volumes that go with a destroyed virtual machine. */
@@ -76,11 +75,10 @@ final class Volumes {
       transaction
           .find(VSphereCloud.SCOPE, TYPE, id)
           .filter(volume -> !volume.shown().path("keep").asBoolean())
-          .ifPresent(
-              volume -> {
-                transaction.delete(volume.key());
-                transaction.record(entry(volume, LedgerEntry.DELETE));
-              });
+          .ifPresent(volume -> {
+            transaction.delete(volume.key());
+            transaction.record(entry(volume, LedgerEntry.DELETE));
+          });
     }
   }
 

@@ -119,11 +119,10 @@ final class ClusterListener {
     List<HttpConnection> broken = List.copyOf(open);
     return server
         .updateSSLOptions(options(instance.api()).getSslOptions())
-        .onSuccess(
-            _ -> {
-              servedBy = instance.machineId();
-              broken.forEach(HttpConnection::close);
-            })
+        .onSuccess(_ -> {
+          servedBy = instance.machineId();
+          broken.forEach(HttpConnection::close);
+        })
         .mapEmpty();
   }
 
@@ -142,17 +141,15 @@ final class ClusterListener {
   private Future<Void> listen(ControlPlaneInstance instance) {
     String address = host.get();
     return listen(vertx, api, instance.api(), address, port, this::opened)
-        .onSuccess(
-            listening -> {
-              server = listening;
-              servedBy = instance.machineId();
-              failure = "";
-            })
-        .onFailure(
-            failed -> {
-              failure = "cannot listen on " + address + ":" + port + ": " + failed.getMessage();
-              LOG.log(Level.WARNING, failure);
-            })
+        .onSuccess(listening -> {
+          server = listening;
+          servedBy = instance.machineId();
+          failure = "";
+        })
+        .onFailure(failed -> {
+          failure = "cannot listen on " + address + ":" + port + ": " + failed.getMessage();
+          LOG.log(Level.WARNING, failure);
+        })
         .mapEmpty();
   }
 

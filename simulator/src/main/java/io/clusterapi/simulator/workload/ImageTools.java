@@ -75,15 +75,14 @@ record ImageTools(Vertx vertx) implements NodeTools {
     response
         .exceptionHandler(whole::tryFail)
         .endHandler(_ -> whole.tryComplete(body.getBytes()))
-        .handler(
-            piece -> {
-              if (body.length() + piece.length() <= MOST_MIB << 20) {
-                body.appendBuffer(piece);
-              } else {
-                whole.tryFail(
-                    new CurlFailure("(23) A simulated machine has room for " + MOST_MIB + " MiB"));
-              }
-            });
+        .handler(piece -> {
+          if (body.length() + piece.length() <= MOST_MIB << 20) {
+            body.appendBuffer(piece);
+          } else {
+            whole.tryFail(
+                new CurlFailure("(23) A simulated machine has room for " + MOST_MIB + " MiB"));
+          }
+        });
     return whole.future();
   }
 

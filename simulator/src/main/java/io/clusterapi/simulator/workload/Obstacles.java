@@ -50,14 +50,13 @@ record Obstacles(Surroundings around) {
     return around
         .endpoints()
         .targets(plan.host(), plan.port())
-        .map(
-            targets ->
-                targets.contains(machine.id())
-                    ? "the API server does not answer"
-                    : "machine "
-                        + machine.id()
-                        + " is not a target of the load balancer, which has "
-                        + targets)
+        .map(targets ->
+            targets.contains(machine.id())
+                ? "the API server does not answer"
+                : "machine "
+                    + machine.id()
+                    + " is not a target of the load balancer, which has "
+                    + targets)
         .orElse("no load balancer listens there");
   }
 

@@ -34,25 +34,23 @@ final class PodPorts {
     AtomicInteger connections = new AtomicInteger();
     return connection -> {
       connections.incrementAndGet();
-      connection.closeHandler(
-          _ -> {
-            if (connections.decrementAndGet() == 0) {
-              close(name);
-            }
-          });
+      connection.closeHandler(_ -> {
+        if (connections.decrementAndGet() == 0) {
+          close(name);
+        }
+      });
     };
   }
 
   /** Stops the servers whose name starts with the prefix, and their connections. */
   synchronized void close(String prefix) {
     open.entrySet()
-        .removeIf(
-            entry -> {
-              if (!entry.getKey().startsWith(prefix)) {
-                return false;
-              }
-              entry.getValue().onSuccess(HttpServer::close);
-              return true;
-            });
+        .removeIf(entry -> {
+          if (!entry.getKey().startsWith(prefix)) {
+            return false;
+          }
+          entry.getValue().onSuccess(HttpServer::close);
+          return true;
+        });
   }
 }

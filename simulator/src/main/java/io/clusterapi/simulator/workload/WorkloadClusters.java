@@ -133,14 +133,11 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   /** AKS publishes only a host, so its Cluster names port 443 and not the simulator's. */
   Optional<WorkloadCluster> findAt(String endpoint) {
     return Optional.ofNullable(byEndpoint.get(endpoint))
-        .or(
-            () ->
-                byEndpoint.values().stream()
-                    .filter(
-                        cluster ->
-                            cluster.hosting().isPresent()
-                                && endpoint.equals(cluster.host() + ":443"))
-                    .findFirst());
+        .or(() ->
+            byEndpoint.values().stream()
+                .filter(cluster ->
+                    cluster.hosting().isPresent() && endpoint.equals(cluster.host() + ":443"))
+                .findFirst());
   }
 
   Optional<EtcdCluster> findEtcd(String clusterName) {
@@ -170,26 +167,25 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   @Override
   public CompletionStage<CommandResult> run(Machine machine, List<String> words) {
     return blocking(() -> Arguments.parse(words))
-        .thenCompose(
-            arguments ->
-                switch (arguments.command()) {
-                  case "init" -> init(machine, arguments.config());
-                  case "init phase etcd local" ->
-                      blocking(() -> writeEtcdManifest(machine, arguments.config()));
-                  case "join" -> join(machine, arguments.config());
-                  case "join phase preflight", "join phase control-plane-prepare all" ->
-                      blocking(() -> validate(machine, arguments.config()));
-                  case "version" -> done(version(machine, arguments.output()));
-                  case "config validate" -> blocking(() -> validate(machine, arguments.config()));
-                  default ->
-                      done(
-                          CommandResult.failure(
-                              1,
-                              "unknown command \""
-                                  + arguments.command()
-                                  + "\" for \"kubeadm\"; simulated are init, join, version and"
-                                  + " config validate\n"));
-                })
+        .thenCompose(arguments ->
+            switch (arguments.command()) {
+              case "init" -> init(machine, arguments.config());
+              case "init phase etcd local" ->
+                  blocking(() -> writeEtcdManifest(machine, arguments.config()));
+              case "join" -> join(machine, arguments.config());
+              case "join phase preflight", "join phase control-plane-prepare all" ->
+                  blocking(() -> validate(machine, arguments.config()));
+              case "version" -> done(version(machine, arguments.output()));
+              case "config validate" -> blocking(() -> validate(machine, arguments.config()));
+              default ->
+                  done(
+                      CommandResult.failure(
+                          1,
+                          "unknown command \""
+                              + arguments.command()
+                              + "\" for \"kubeadm\"; simulated are init, join, version and"
+                              + " config validate\n"));
+            })
         .exceptionally(failed -> failure(machine, failed));
   }
 
@@ -241,29 +237,26 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   private CompletionStage<CommandResult> init(Machine machine, String config) {
     LOG.log(Level.INFO, "kubeadm init runs on {0}", machine.id());
     return blocking(() -> begin(machine, config))
-        .thenCompose(
-            begun ->
-                waits
-                    .until(
-                        begun.cluster().endpoint(),
-                        () -> reachable(begun.cluster(), machine),
-                        around.settings().initTimeout(),
-                        waited ->
-                            new KubeadmException(
-                                "error execution phase wait-control-plane: the API server is not"
-                                    + " reachable at "
-                                    + begun.plan().endpoint()
-                                    + " after "
-                                    + waited.toSeconds()
-                                    + " s: "
-                                    + obstacles.whyUnreachable(begun.plan(), machine)))
-                    .thenCompose(
-                        _ ->
-                            blocking(
-                                () -> {
-                                  begun.cluster().initialize(begun.plan());
-                                  return CommandResult.success(begun.plan().success());
-                                })));
+        .thenCompose(begun ->
+            waits
+                .until(
+                    begun.cluster().endpoint(),
+                    () -> reachable(begun.cluster(), machine),
+                    around.settings().initTimeout(),
+                    waited ->
+                        new KubeadmException(
+                            "error execution phase wait-control-plane: the API server is not"
+                                + " reachable at "
+                                + begun.plan().endpoint()
+                                + " after "
+                                + waited.toSeconds()
+                                + " s: "
+                                + obstacles.whyUnreachable(begun.plan(), machine)))
+                .thenCompose(_ ->
+                    blocking(() -> {
+                      begun.cluster().initialize(begun.plan());
+                      return CommandResult.success(begun.plan().success());
+                    })));
   }
 
   /** A cluster whose first API server runs but is not known to be reachable. */
@@ -308,22 +301,21 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
 
   private CompletionStage<CommandResult> join(Machine machine, String config) {
     return blocking(() -> JoinPlan.read(machine, config))
-        .thenCompose(
-            plan ->
-                waits
-                    .until(
-                        plan.host() + ":" + plan.port(),
-                        () -> discover(plan),
-                        around.settings().joinTimeout(),
-                        waited ->
-                            new KubeadmException(
-                                "error execution phase preflight: couldn't validate the identity of"
-                                    + " the API Server: failed after "
-                                    + waited.toSeconds()
-                                    + " s: "
-                                    + obstacles.whyNotJoined(
-                                        plan, byEndpoint.get(plan.host() + ":" + plan.port()))))
-                    .thenCompose(cluster -> blocking(() -> join(plan, cluster))));
+        .thenCompose(plan ->
+            waits
+                .until(
+                    plan.host() + ":" + plan.port(),
+                    () -> discover(plan),
+                    around.settings().joinTimeout(),
+                    waited ->
+                        new KubeadmException(
+                            "error execution phase preflight: couldn't validate the identity of"
+                                + " the API Server: failed after "
+                                + waited.toSeconds()
+                                + " s: "
+                                + obstacles.whyNotJoined(
+                                    plan, byEndpoint.get(plan.host() + ":" + plan.port()))))
+                .thenCompose(cluster -> blocking(() -> join(plan, cluster))));
   }
 
   private Optional<WorkloadCluster> discover(JoinPlan plan) {
@@ -388,28 +380,24 @@ public final class WorkloadClusters implements Kubeadm, AutoCloseable {
   @Override
   public CompletionStage<CommandResult> nodeadm(Machine machine, List<String> configs) {
     return blocking(() -> new NodeConfig(machine, configs))
-        .thenCompose(
-            config ->
-                waits
-                    .until(
-                        config.endpoint(),
-                        () -> admit(machine, config),
-                        around.settings().joinTimeout(),
-                        _ ->
-                            new KubeadmException(
-                                "the API server at "
-                                    + config.endpoint()
-                                    + " does not answer, or does not admit the instance's role"))
-                    .thenCompose(
-                        cluster ->
-                            blocking(
-                                () -> {
-                                  note(machine.id(), cluster);
-                                  cluster.join(machine, config.node());
-                                  endUnlessItRuns(machine.id(), cluster);
-                                  return CommandResult.success(
-                                      "the kubelet has registered its Node");
-                                })))
+        .thenCompose(config ->
+            waits
+                .until(
+                    config.endpoint(),
+                    () -> admit(machine, config),
+                    around.settings().joinTimeout(),
+                    _ ->
+                        new KubeadmException(
+                            "the API server at "
+                                + config.endpoint()
+                                + " does not answer, or does not admit the instance's role"))
+                .thenCompose(cluster ->
+                    blocking(() -> {
+                      note(machine.id(), cluster);
+                      cluster.join(machine, config.node());
+                      endUnlessItRuns(machine.id(), cluster);
+                      return CommandResult.success("the kubelet has registered its Node");
+                    })))
         .exceptionally(failed -> failure(machine, failed));
   }
 

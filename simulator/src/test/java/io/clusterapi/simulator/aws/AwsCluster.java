@@ -69,12 +69,11 @@ public final class AwsCluster {
   private String subnet(String zone, String block) {
     return clients
         .ec2
-        .createSubnet(
-            r ->
-                r.vpcId(vpc)
-                    .cidrBlock(block)
-                    .availabilityZone("eu-central-1" + zone)
-                    .tagSpecifications(named(ResourceType.SUBNET, "c-subnet-" + block)))
+        .createSubnet(r ->
+            r.vpcId(vpc)
+                .cidrBlock(block)
+                .availabilityZone("eu-central-1" + zone)
+                .tagSpecifications(named(ResourceType.SUBNET, "c-subnet-" + block)))
         .subnet()
         .subnetId();
   }
@@ -108,12 +107,11 @@ public final class AwsCluster {
     balancer =
         clients
             .balancing
-            .createLoadBalancer(
-                r ->
-                    r.name(name)
-                        .type(LoadBalancerTypeEnum.NETWORK)
-                        .scheme(LoadBalancerSchemeEnum.INTERNET_FACING)
-                        .subnets(publicSubnets))
+            .createLoadBalancer(r ->
+                r.name(name)
+                    .type(LoadBalancerTypeEnum.NETWORK)
+                    .scheme(LoadBalancerSchemeEnum.INTERNET_FACING)
+                    .subnets(publicSubnets))
             .loadBalancers()
             .getFirst();
     targetGroup =
@@ -123,48 +121,40 @@ public final class AwsCluster {
                 r -> r.name(name + "-t").protocol(ProtocolEnum.TCP).port(6443).vpcId(vpc))
             .targetGroups()
             .getFirst();
-    clients.balancing.createListener(
-        r ->
-            r.loadBalancerArn(balancer.loadBalancerArn())
-                .port(6443)
-                .protocol(ProtocolEnum.TCP)
-                .defaultActions(
-                    a ->
-                        a.type(ActionTypeEnum.FORWARD)
-                            .targetGroupArn(targetGroup.targetGroupArn())));
+    clients.balancing.createListener(r ->
+        r.loadBalancerArn(balancer.loadBalancerArn())
+            .port(6443)
+            .protocol(ProtocolEnum.TCP)
+            .defaultActions(
+                a -> a.type(ActionTypeEnum.FORWARD).targetGroupArn(targetGroup.targetGroupArn())));
   }
 
   String image() {
     return clients
         .ec2
-        .describeImages(
-            r ->
-                r.owners("819546954734")
-                    .filters(
-                        Filter.builder()
-                            .name("name")
-                            .values("capa-ami-ubuntu-24.04-?1.35.3-*")
-                            .build(),
-                        Filter.builder().name("architecture").values("x86_64").build()))
+        .describeImages(r ->
+            r.owners("819546954734")
+                .filters(
+                    Filter.builder().name("name").values("capa-ami-ubuntu-24.04-?1.35.3-*").build(),
+                    Filter.builder().name("architecture").values("x86_64").build()))
         .images()
         .getFirst()
         .imageId();
   }
 
   public RunInstancesResponse run(Consumer<RunInstancesRequest.Builder> change) {
-    return clients.ec2.runInstances(
-        r -> {
-          r.imageId(image())
-              .instanceType("m5.large")
-              .minCount(1)
-              .maxCount(1)
-              .keyName("default")
-              .subnetId(privateSubnets.getFirst())
-              .securityGroupIds(group)
-              .iamInstanceProfile(p -> p.name("nodes.cluster-api-provider-aws.sigs.k8s.io"))
-              .tagSpecifications(named(ResourceType.INSTANCE, "c-node"));
-          change.accept(r);
-        });
+    return clients.ec2.runInstances(r -> {
+      r.imageId(image())
+          .instanceType("m5.large")
+          .minCount(1)
+          .maxCount(1)
+          .keyName("default")
+          .subnetId(privateSubnets.getFirst())
+          .securityGroupIds(group)
+          .iamInstanceProfile(p -> p.name("nodes.cluster-api-provider-aws.sigs.k8s.io"))
+          .tagSpecifications(named(ResourceType.INSTANCE, "c-node"));
+      change.accept(r);
+    });
   }
 
   public String launch(String userData) {

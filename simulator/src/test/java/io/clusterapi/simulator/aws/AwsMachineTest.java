@@ -73,10 +73,7 @@ class AwsMachineTest {
 
   private void open() {
     kubeadm = new RecordingKubeadm();
-    simulator =
-        Simulator.start(
-            SimulatorSettings.in(folder),
-            (_, _, _, _, _, _) -> kubeadm);
+    simulator = Simulator.start(SimulatorSettings.in(folder), (_, _, _, _, _, _) -> kubeadm);
     aws = new AwsClients(simulator.uri(), "AKIDEXAMPLE");
   }
 
@@ -101,22 +98,19 @@ class AwsMachineTest {
 
   private String awaitBooted(String id) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(simulator.machines().consoleLog(id).orElse(""))
-                    .contains("cloud-init: finished"));
+        .untilAsserted(() ->
+            assertThat(simulator.machines().consoleLog(id).orElse(""))
+                .contains("cloud-init: finished"));
     return simulator.machines().consoleLog(id).orElseThrow();
   }
 
   @Test
   void tagsInTheMetadataAllowNoKeyWithASlash() {
-    Assertions.assertThatThrownBy(
-            () ->
-                cluster.run(
-                    r ->
-                        r.metadataOptions(options -> options.instanceMetadataTags("enabled"))
-                            .tagSpecifications(
-                                tags -> tags.resourceType("instance").tags(tag -> tag.key("a/b")))))
+    Assertions.assertThatThrownBy(() ->
+            cluster.run(r ->
+                r.metadataOptions(options -> options.instanceMetadataTags("enabled"))
+                    .tagSpecifications(
+                        tags -> tags.resourceType("instance").tags(tag -> tag.key("a/b")))))
         .hasMessageContaining("'a/b' is not a valid tag key");
   }
 
@@ -128,7 +122,8 @@ class AwsMachineTest {
 
     Instance shown = instance(id);
     assertThat(shown.privateDnsName()).isEqualTo("ip-10-0-1-4.eu-central-1.compute.internal");
-    assertThat(shown.networkInterfaces().getFirst().groups().getFirst().groupId()).isEqualTo(cluster.group);
+    assertThat(shown.networkInterfaces().getFirst().groups().getFirst().groupId())
+        .isEqualTo(cluster.group);
     assertThat(shown.iamInstanceProfile().arn()).contains("nodes.cluster-api-provider-aws");
     assertThat(shown.blockDeviceMappings()).hasSize(1);
     Machine machine = simulator.machines().find(id).orElseThrow();
@@ -154,14 +149,11 @@ class AwsMachineTest {
     byte[] whole = zipped();
     int half = whole.length / 2;
     String prefix = "aws.cluster.x-k8s.io/1b2c";
-    aws.secrets.createSecret(
-        r ->
-            r.name(prefix + "-0").secretBinary(SdkBytes.fromByteArray(Arrays.copyOf(whole, half))));
-    aws.secrets.createSecret(
-        r ->
-            r.name(prefix + "-1")
-                .secretBinary(
-                    SdkBytes.fromByteArray(Arrays.copyOfRange(whole, half, whole.length))));
+    aws.secrets.createSecret(r ->
+        r.name(prefix + "-0").secretBinary(SdkBytes.fromByteArray(Arrays.copyOf(whole, half))));
+    aws.secrets.createSecret(r ->
+        r.name(prefix + "-1")
+            .secretBinary(SdkBytes.fromByteArray(Arrays.copyOfRange(whole, half, whole.length))));
     String id = cluster.launch(mime(prefix, 2));
     awaitBooted(id);
 
@@ -281,16 +273,15 @@ class AwsMachineTest {
   void aLoadBalancerLeadsToHealthyTargetsUntilTheyAreGone() {
     cluster.addLoadBalancer("c-apiserver");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        aws.balancing
-                            .describeLoadBalancers(r -> r.names("c-apiserver"))
-                            .loadBalancers()
-                            .getFirst()
-                            .state()
-                            .code())
-                    .isEqualTo(LoadBalancerStateEnum.ACTIVE));
+        .untilAsserted(() ->
+            assertThat(
+                    aws.balancing
+                        .describeLoadBalancers(r -> r.names("c-apiserver"))
+                        .loadBalancers()
+                        .getFirst()
+                        .state()
+                        .code())
+                .isEqualTo(LoadBalancerStateEnum.ACTIVE));
     String host = cluster.balancer.dnsName();
     assertThat(host).matches("127\\.\\d+\\.0\\.1");
     assertThat(simulator.endpoints().targets(host, 6443)).hasValue(Set.of());
@@ -328,16 +319,15 @@ class AwsMachineTest {
     awaitState(id, InstanceStateName.TERMINATED);
     assertThat(simulator.endpoints().targets(host, 6443)).hasValue(Set.of());
     await()
-        .untilAsserted(
-            () ->
-                assertThat(kubeadm.events)
-                    .containsExactly(
-                        "on " + id,
-                        "kubeadm init --config /run/kubeadm/kubeadm.yaml on " + id,
-                        "off " + id,
-                        "on " + id,
-                        "off " + id,
-                        "destroyed " + id));
+        .untilAsserted(() ->
+            assertThat(kubeadm.events)
+                .containsExactly(
+                    "on " + id,
+                    "kubeadm init --config /run/kubeadm/kubeadm.yaml on " + id,
+                    "off " + id,
+                    "on " + id,
+                    "off " + id,
+                    "destroyed " + id));
     assertThat(
             aws.balancing.describeTargetGroupAttributes(r -> r.targetGroupArn(group)).attributes())
         .anyMatch(one -> one.key().equals("preserve_client_ip.enabled"));
@@ -351,10 +341,9 @@ class AwsMachineTest {
           r -> r.name("s").clientRequestToken(token).secretBinary(SdkBytes.fromUtf8String("one")));
     }
     assertThat(
-            code(
-                () ->
-                    aws.secrets.createSecret(
-                        r -> r.name("s").secretBinary(SdkBytes.fromUtf8String("two")))))
+            code(() ->
+                aws.secrets.createSecret(
+                    r -> r.name("s").secretBinary(SdkBytes.fromUtf8String("two")))))
         .isEqualTo("ResourceExistsException");
     aws.secrets.putSecretValue(r -> r.secretId("s").secretBinary(SdkBytes.fromUtf8String("two")));
     assertThat(aws.secrets.getSecretValue(r -> r.secretId("s")).secretBinary().asUtf8String())
@@ -393,13 +382,12 @@ class AwsMachineTest {
     assertThat(simulator.ledger().all()).hasSize(entries);
     assertThat(
             aws.ec2
-                .describeInstances(
-                    r ->
-                        r.filters(
-                            Filter.builder()
-                                .name("instance-state-name")
-                                .values("pending", "running")
-                                .build()))
+                .describeInstances(r ->
+                    r.filters(
+                        Filter.builder()
+                            .name("instance-state-name")
+                            .values("pending", "running")
+                            .build()))
                 .reservations())
         .hasSize(1);
   }

@@ -33,9 +33,7 @@ class AwsNetworkTest {
   @BeforeEach
   void start() {
     simulator =
-        Simulator.start(
-            SimulatorSettings.in(folder),
-            (_, _, _, _, _, _) -> new RecordingKubeadm());
+        Simulator.start(SimulatorSettings.in(folder), (_, _, _, _, _, _) -> new RecordingKubeadm());
     aws = new AwsClients(simulator.uri(), "AKIDEXAMPLE");
   }
 
@@ -47,14 +45,13 @@ class AwsNetworkTest {
 
   private void awaitNatGateways(AwsCluster cluster, NatGatewayState state) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        aws.ec2
-                            .describeNatGateways(r -> r.natGatewayIds(cluster.natGateways))
-                            .natGateways())
-                    .hasSize(3)
-                    .allMatch(one -> one.state() == state));
+        .untilAsserted(() ->
+            assertThat(
+                    aws.ec2
+                        .describeNatGateways(r -> r.natGatewayIds(cluster.natGateways))
+                        .natGateways())
+                .hasSize(3)
+                .allMatch(one -> one.state() == state));
   }
 
   @Test
@@ -91,10 +88,8 @@ class AwsNetworkTest {
 
     Vpc vpc =
         aws.ec2
-            .describeVpcs(
-                r ->
-                    r.filters(
-                        filter("tag:sigs.k8s.io/cluster-api-provider-aws/cluster/c", "owned")))
+            .describeVpcs(r ->
+                r.filters(filter("tag:sigs.k8s.io/cluster-api-provider-aws/cluster/c", "owned")))
             .vpcs()
             .getFirst();
     assertThat(vpc.vpcId()).isEqualTo(cluster.vpc);
@@ -112,7 +107,8 @@ class AwsNetworkTest {
         aws.ec2.describeSubnets(r -> r.filters(filter("vpc-id", cluster.vpc))).subnets();
     assertThat(subnets).hasSize(6);
     assertThat(subnets.getFirst().availabilityZone()).isEqualTo("eu-central-1a");
-    assertThat(subnets.getFirst().availableIpAddressCount()).isEqualTo(250); // the NAT gateway has one
+    assertThat(subnets.getFirst().availableIpAddressCount())
+        .isEqualTo(250); // the NAT gateway has one
     assertThat(
             aws.ec2
                 .describeInternetGateways(r -> r.filters(filter("attachment.vpc-id", cluster.vpc)))
@@ -127,10 +123,9 @@ class AwsNetworkTest {
                 .routeTables()
                 .getFirst()
                 .routes())
-        .anyMatch(
-            route ->
-                "0.0.0.0/0".equals(route.destinationCidrBlock())
-                    && cluster.natGateways.get(1).equals(route.natGatewayId()));
+        .anyMatch(route ->
+            "0.0.0.0/0".equals(route.destinationCidrBlock())
+                && cluster.natGateways.get(1).equals(route.natGatewayId()));
     assertThat(aws.ec2.describeAddresses(r -> r.allocationIds(cluster.addresses)).addresses())
         .hasSize(3)
         .allMatch(address -> address.associationId() != null);
@@ -165,17 +160,18 @@ class AwsNetworkTest {
     assertThat(code(() -> aws.ec2.deleteSubnet(r -> r.subnetId(cluster.publicSubnets.getFirst()))))
         .isEqualTo("DependencyViolation");
     assertThat(
-            code(
-                () ->
-                    aws.ec2.detachInternetGateway(
-                        r -> r.internetGatewayId(cluster.gateway).vpcId(cluster.vpc))))
+            code(() ->
+                aws.ec2.detachInternetGateway(
+                    r -> r.internetGatewayId(cluster.gateway).vpcId(cluster.vpc))))
         .isEqualTo("DependencyViolation");
     assertThat(code(() -> aws.ec2.deleteInternetGateway(r -> r.internetGatewayId(cluster.gateway))))
         .isEqualTo("DependencyViolation");
-    assertThat(code(() -> aws.ec2.releaseAddress(r -> r.allocationId(cluster.addresses.getFirst()))))
+    assertThat(
+            code(() -> aws.ec2.releaseAddress(r -> r.allocationId(cluster.addresses.getFirst()))))
         .isEqualTo("AuthFailure");
     assertThat(
-            code(() -> aws.ec2.deleteRouteTable(r -> r.routeTableId(cluster.routeTables.getFirst()))))
+            code(() ->
+                aws.ec2.deleteRouteTable(r -> r.routeTableId(cluster.routeTables.getFirst()))))
         .isEqualTo("DependencyViolation");
 
     aws.balancing.deleteLoadBalancer(r -> r.loadBalancerArn(cluster.balancer.loadBalancerArn()));
@@ -231,34 +227,33 @@ class AwsNetworkTest {
     SecurityGroup shown =
         aws.ec2.describeSecurityGroups(r -> r.groupIds(cluster.group)).securityGroups().getFirst();
     assertThat(shown.ipPermissions()).hasSize(2);
-    assertThat(shown.ipPermissions().get(0).ipRanges().getFirst().description()).isEqualTo("inside");
-    assertThat(shown.ipPermissions().get(0).userIdGroupPairs().getFirst().groupId()).isEqualTo(other);
+    assertThat(shown.ipPermissions().get(0).ipRanges().getFirst().description())
+        .isEqualTo("inside");
+    assertThat(shown.ipPermissions().get(0).userIdGroupPairs().getFirst().groupId())
+        .isEqualTo(other);
     assertThat(shown.ipPermissions().get(1).ipProtocol()).isEqualTo("4");
     assertThat(shown.ipPermissions().get(1).fromPort()).isNull();
     assertThat(shown.ipPermissionsEgress()).hasSize(1);
 
     assertThat(
-            code(
-                () ->
-                    aws.ec2.authorizeSecurityGroupIngress(
-                        r -> r.groupId(cluster.group).ipPermissions(api))))
+            code(() ->
+                aws.ec2.authorizeSecurityGroupIngress(
+                    r -> r.groupId(cluster.group).ipPermissions(api))))
         .isEqualTo("InvalidPermission.Duplicate");
     assertThat(code(() -> aws.ec2.deleteSecurityGroup(r -> r.groupId(other))))
         .isEqualTo("DependencyViolation");
     aws.ec2.revokeSecurityGroupIngress(
         r -> r.groupId(cluster.group).ipPermissions(shown.ipPermissions()));
     assertThat(
-            code(
-                () ->
-                    aws.ec2.revokeSecurityGroupIngress(
-                        r -> r.groupId(cluster.group).ipPermissions(api))))
+            code(() ->
+                aws.ec2.revokeSecurityGroupIngress(
+                    r -> r.groupId(cluster.group).ipPermissions(api))))
         .isEqualTo("InvalidPermission.NotFound");
     aws.ec2.deleteSecurityGroup(r -> r.groupId(other));
     assertThat(
-            code(
-                () ->
-                    aws.ec2.createSecurityGroup(
-                        r -> r.groupName("c-node").description("again").vpcId(cluster.vpc))))
+            code(() ->
+                aws.ec2.createSecurityGroup(
+                    r -> r.groupName("c-node").description("again").vpcId(cluster.vpc))))
         .isEqualTo("InvalidGroup.Duplicate");
   }
 
@@ -312,10 +307,9 @@ class AwsNetworkTest {
       try (AwsClients session = new AwsClients(simulator.uri(), key)) {
         assertThat(session.sts.getCallerIdentity().arn())
             .isEqualTo("arn:aws:sts::111122223333:assumed-role/x/capa");
-        session.ec2.createVpc(
-            r ->
-                r.cidrBlock("10.0.0.0/16")
-                    .tagSpecifications(AwsCluster.named(ResourceType.VPC, "theirs")));
+        session.ec2.createVpc(r ->
+            r.cidrBlock("10.0.0.0/16")
+                .tagSpecifications(AwsCluster.named(ResourceType.VPC, "theirs")));
       }
       assertThat(other.ec2.describeVpcs().vpcs()).hasSize(1);
     }

@@ -20,104 +20,95 @@ final class RandomCalls {
     this.cloud = cloud;
     add(n -> ec2("CreateVpc", "CidrBlock", "10." + n % 2 + ".0.0/16"));
     for (int i = 0; i < 3; i++) {
-      add(
-          n ->
-              ec2(
-                  "CreateSubnet",
-                  "VpcId",
-                  any(ResourceType.VPC, n),
-                  "CidrBlock",
-                  "10." + n % 2 + "." + n % 7 + ".0/24",
-                  "AvailabilityZone",
-                  "eu-central-1" + "abc".charAt(n % 3)));
+      add(n ->
+          ec2(
+              "CreateSubnet",
+              "VpcId",
+              any(ResourceType.VPC, n),
+              "CidrBlock",
+              "10." + n % 2 + "." + n % 7 + ".0/24",
+              "AvailabilityZone",
+              "eu-central-1" + "abc".charAt(n % 3)));
     }
     add(_ -> ec2("CreateInternetGateway"));
-    add(
-        n ->
-            ec2(
-                "AttachInternetGateway",
-                "InternetGatewayId",
-                any(ResourceType.INTERNET_GATEWAY, n),
-                "VpcId",
-                any(ResourceType.VPC, n / 7)));
+    add(n ->
+        ec2(
+            "AttachInternetGateway",
+            "InternetGatewayId",
+            any(ResourceType.INTERNET_GATEWAY, n),
+            "VpcId",
+            any(ResourceType.VPC, n / 7)));
     add(_ -> ec2("AllocateAddress", "Domain", "vpc"));
-    add(
-        n ->
-            ec2(
-                "CreateNatGateway",
-                "SubnetId",
-                any(ResourceType.SUBNET, n),
-                "AllocationId",
-                any(ResourceType.ELASTIC_IP, n / 7)));
+    add(n ->
+        ec2(
+            "CreateNatGateway",
+            "SubnetId",
+            any(ResourceType.SUBNET, n),
+            "AllocationId",
+            any(ResourceType.ELASTIC_IP, n / 7)));
     add(n -> ec2("CreateRouteTable", "VpcId", any(ResourceType.VPC, n)));
-    add(
-        n ->
-            ec2(
-                "AssociateRouteTable",
-                "RouteTableId",
-                any(ResourceType.ROUTE_TABLE, n),
-                "SubnetId",
-                any(ResourceType.SUBNET, n / 7)));
-    add(
-        n ->
-            ec2(
-                "CreateSecurityGroup",
-                "VpcId",
-                any(ResourceType.VPC, n),
-                "GroupName",
-                "g" + n % 5,
-                "GroupDescription",
-                "d"));
-    add(
-        n ->
-            ec2(
-                "AuthorizeSecurityGroupIngress",
-                "GroupId",
-                any(ResourceType.SECURITY_GROUP, n),
-                "IpPermissions.1.IpProtocol",
-                "-1",
-                "IpPermissions.1.Groups.1.GroupId",
-                any(ResourceType.SECURITY_GROUP, n / 7)));
+    add(n ->
+        ec2(
+            "AssociateRouteTable",
+            "RouteTableId",
+            any(ResourceType.ROUTE_TABLE, n),
+            "SubnetId",
+            any(ResourceType.SUBNET, n / 7)));
+    add(n ->
+        ec2(
+            "CreateSecurityGroup",
+            "VpcId",
+            any(ResourceType.VPC, n),
+            "GroupName",
+            "g" + n % 5,
+            "GroupDescription",
+            "d"));
+    add(n ->
+        ec2(
+            "AuthorizeSecurityGroupIngress",
+            "GroupId",
+            any(ResourceType.SECURITY_GROUP, n),
+            "IpPermissions.1.IpProtocol",
+            "-1",
+            "IpPermissions.1.Groups.1.GroupId",
+            any(ResourceType.SECURITY_GROUP, n / 7)));
     add(this::launch);
     add(this::launch);
     add(n -> ec2("TerminateInstances", "InstanceId.1", any(ResourceType.INSTANCE, n)));
     add(n -> ec2("StopInstances", "InstanceId.1", any(ResourceType.INSTANCE, n)));
     add(n -> ec2("StartInstances", "InstanceId.1", any(ResourceType.INSTANCE, n)));
     add(this::balancer);
-    add(
-        n ->
-            balancing(
-                "CreateTargetGroup",
-                "Name",
-                "t" + n % 4,
-                "Protocol",
-                "TCP",
-                "Port",
-                "6443",
-                "VpcId",
-                any(ResourceType.VPC, n)));
-    add(
-        n ->
-            balancing(
-                "CreateListener",
-                "LoadBalancerArn",
-                any(ResourceType.LOAD_BALANCER, n),
-                "Port",
-                "" + (6443 + n % 2),
-                "Protocol",
-                "TCP",
-                "DefaultActions.member.1.Type",
-                "forward",
-                "DefaultActions.member.1.TargetGroupArn",
-                any(ResourceType.TARGET_GROUP, n / 7)));
-    add(
-        n ->
-            balancing(
-                "RegisterTargets",
-                "TargetGroupArn",
-                any(ResourceType.TARGET_GROUP, n),
-                "Targets.member.1.Id",
-                any(ResourceType.INSTANCE, n / 7)));
+    add(n ->
+        balancing(
+            "CreateTargetGroup",
+            "Name",
+            "t" + n % 4,
+            "Protocol",
+            "TCP",
+            "Port",
+            "6443",
+            "VpcId",
+            any(ResourceType.VPC, n)));
+    add(n ->
+        balancing(
+            "CreateListener",
+            "LoadBalancerArn",
+            any(ResourceType.LOAD_BALANCER, n),
+            "Port",
+            "" + (6443 + n % 2),
+            "Protocol",
+            "TCP",
+            "DefaultActions.member.1.Type",
+            "forward",
+            "DefaultActions.member.1.TargetGroupArn",
+            any(ResourceType.TARGET_GROUP, n / 7)));
+    add(n ->
+        balancing(
+            "RegisterTargets",
+            "TargetGroupArn",
+            any(ResourceType.TARGET_GROUP, n),
+            "Targets.member.1.Id",
+            any(ResourceType.INSTANCE, n / 7)));
     delete("DeleteVpc", "VpcId", ResourceType.VPC);
     delete("DeleteSubnet", "SubnetId", ResourceType.SUBNET);
     delete("DeleteNatGateway", "NatGatewayId", ResourceType.NAT_GATEWAY);
@@ -125,31 +116,27 @@ final class RandomCalls {
     delete("DeleteRouteTable", "RouteTableId", ResourceType.ROUTE_TABLE);
     delete("DeleteSecurityGroup", "GroupId", ResourceType.SECURITY_GROUP);
     delete("DeleteInternetGateway", "InternetGatewayId", ResourceType.INTERNET_GATEWAY);
-    add(
-        n ->
-            ec2(
-                "DetachInternetGateway",
-                "InternetGatewayId",
-                any(ResourceType.INTERNET_GATEWAY, n),
-                "VpcId",
-                any(ResourceType.VPC, n / 7)));
-    add(
-        n ->
-            balancing("DeleteLoadBalancer", "LoadBalancerArn", any(ResourceType.LOAD_BALANCER, n)));
+    add(n ->
+        ec2(
+            "DetachInternetGateway",
+            "InternetGatewayId",
+            any(ResourceType.INTERNET_GATEWAY, n),
+            "VpcId",
+            any(ResourceType.VPC, n / 7)));
+    add(n ->
+        balancing("DeleteLoadBalancer", "LoadBalancerArn", any(ResourceType.LOAD_BALANCER, n)));
     add(n -> balancing("DeleteTargetGroup", "TargetGroupArn", any(ResourceType.TARGET_GROUP, n)));
     add(n -> balancing("DeleteListener", "ListenerArn", any(ResourceType.LISTENER, n)));
     for (int i = 0; i < 4; i++) {
-      add(
-          _ -> {
-            cloud.tick();
-            return "tick";
-          });
+      add(_ -> {
+        cloud.tick();
+        return "tick";
+      });
     }
-    add(
-        _ -> {
-          cloud.restart();
-          return "restart";
-        });
+    add(_ -> {
+      cloud.restart();
+      return "restart";
+    });
   }
 
   /** Makes the call the number stands for; tells which it was and how it was answered. */
@@ -170,10 +157,9 @@ final class RandomCalls {
     List<Resource> fitting =
         cloud.all(ResourceType.SUBNET).stream()
             .filter(one -> one.id().equals(subnet))
-            .flatMap(
-                one ->
-                    cloud.all(ResourceType.SECURITY_GROUP).stream()
-                        .filter(group -> group.text("vpcId").equals(one.text("vpcId"))))
+            .flatMap(one ->
+                cloud.all(ResourceType.SECURITY_GROUP).stream()
+                    .filter(group -> group.text("vpcId").equals(one.text("vpcId"))))
             .toList();
     return fitting.isEmpty() ? "sg-0" : fitting.get(n % fitting.size()).id();
   }

@@ -32,9 +32,7 @@ class StrictAwsTest {
   @BeforeEach
   void start() {
     simulator =
-        Simulator.start(
-            SimulatorSettings.in(folder),
-            (_, _, _, _, _, _) -> new RecordingKubeadm());
+        Simulator.start(SimulatorSettings.in(folder), (_, _, _, _, _, _) -> new RecordingKubeadm());
     aws = new AwsClients(simulator.uri(), "AKIDEXAMPLE");
   }
 

@@ -69,12 +69,11 @@ class AksHostingTest extends OnAks {
   private static void awaitReady(KubernetesClient client, String pool, String... versions) {
     await()
         .ignoreExceptions()
-        .untilAsserted(
-            () ->
-                assertThat(nodes(client, pool))
-                    .allMatch(Readiness::isNodeReady)
-                    .extracting(node -> node.getStatus().getNodeInfo().getKubeletVersion())
-                    .containsExactly(versions));
+        .untilAsserted(() ->
+            assertThat(nodes(client, pool))
+                .allMatch(Readiness::isNodeReady)
+                .extracting(node -> node.getStatus().getNodeInfo().getKubeletVersion())
+                .containsExactly(versions));
   }
 
   @Test
@@ -96,13 +95,11 @@ class AksHostingTest extends OnAks {
               "/mc_g_c_westeurope/providers/Microsoft.Compute/virtualMachineScaleSets/akswin/virtualMachines/0");
       done(pool("win", "nodeLabels: {}, nodeTaints: []"));
       await()
-          .until(
-              () ->
-                  nodes(client, "win").stream()
-                      .allMatch(
-                          node ->
-                              node.getSpec().getTaints().isEmpty()
-                                  && !node.getMetadata().getLabels().containsKey("a")));
+          .until(() ->
+              nodes(client, "win").stream()
+                  .allMatch(node ->
+                      node.getSpec().getTaints().isEmpty()
+                          && !node.getMetadata().getLabels().containsKey("a")));
 
       done(cluster("kubernetesVersion: 1.33.0"));
       HttpResponse<String> upgrade = pool("win", "orchestratorVersion: 1.33.0");
@@ -121,18 +118,16 @@ class AksHostingTest extends OnAks {
 
       done(arm.post(CLUSTER + "/stop"));
       await()
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> nodes(client, "win"))
-                      .isInstanceOf(KubernetesClientException.class));
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> nodes(client, "win"))
+                  .isInstanceOf(KubernetesClientException.class));
       done(arm.post(CLUSTER + "/start"));
       awaitReady(client, "win", "v1.33.0");
       done(arm.post(CLUSTER + "/rotateClusterCertificates"));
       await()
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> nodes(client, "win"))
-                      .isInstanceOf(KubernetesClientException.class));
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> nodes(client, "win"))
+                  .isInstanceOf(KubernetesClientException.class));
     }
     try (KubernetesClient renewed = connect(kubeconfig("Admin"))) {
       awaitReady(renewed, "sys", "v1.32.3");

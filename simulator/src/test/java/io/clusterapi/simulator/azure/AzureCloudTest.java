@@ -54,12 +54,8 @@ class AzureCloudTest {
 
   private void settled(String path) {
     await()
-        .until(
-            () ->
-                json(arm.get(path))
-                    .at("/properties/provisioningState")
-                    .asText()
-                    .equals("Succeeded"));
+        .until(() ->
+            json(arm.get(path)).at("/properties/provisioningState").asText().equals("Succeeded"));
   }
 
   private void network() {
@@ -110,15 +106,15 @@ class AzureCloudTest {
                 "#cloud-config\nruncmd:\n- kubeadm init --config /k\n"
                     .getBytes(StandardCharsets.UTF_8));
     return """
-        {"location":"westeurope","zones":["2"],"properties":{
-          "hardwareProfile":{"vmSize":"%s"},
-          "osProfile":{"computerName":"m","adminUsername":"capi","customData":"%s",
-            "linuxConfiguration":{"disablePasswordAuthentication":true,
-              "ssh":{"publicKeys":[{"path":"/p","keyData":"ssh-rsa AAAA"}]}}},
-          "storageProfile":{"imageReference":{"communityGalleryImageId":"%s"},
-            "osDisk":{"name":"m_OSDisk","createOption":"FromImage","deleteOption":"Delete"}},
-          "networkProfile":{"networkInterfaces":[{"id":"%s"}]}}}
-        """
+    {"location":"westeurope","zones":["2"],"properties":{
+      "hardwareProfile":{"vmSize":"%s"},
+      "osProfile":{"computerName":"m","adminUsername":"capi","customData":"%s",
+        "linuxConfiguration":{"disablePasswordAuthentication":true,
+          "ssh":{"publicKeys":[{"path":"/p","keyData":"ssh-rsa AAAA"}]}}},
+      "storageProfile":{"imageReference":{"communityGalleryImageId":"%s"},
+        "osDisk":{"name":"m_OSDisk","createOption":"FromImage","deleteOption":"Delete"}},
+      "networkProfile":{"networkInterfaces":[{"id":"%s"}]}}}
+    """
         .formatted(size, data, image, NETWORK + "networkInterfaces/nic");
   }
 

@@ -31,13 +31,11 @@ class ColdResourcesTest {
         for (int step = 0; step < 40; step++) {
           Map<String, Resource> before = Map.copyOf(plain);
           long version = world.version();
-          assertThatThrownBy(
-                  () ->
-                      world.write(
-                          transaction -> {
-                            change(transaction, new HashMap<>());
-                            throw new IllegalArgumentException("refused");
-                          }))
+          assertThatThrownBy(() ->
+                  world.write(transaction -> {
+                    change(transaction, new HashMap<>());
+                    throw new IllegalArgumentException("refused");
+                  }))
               .hasMessage("refused");
           world.write(transaction -> change(transaction, plain));
           world.read(view -> compare(view, plain));

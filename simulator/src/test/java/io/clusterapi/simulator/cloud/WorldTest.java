@@ -54,21 +54,19 @@ class WorldTest {
   }
 
   private static void create(World world, String id) {
-    world.write(
-        transaction -> {
-          transaction.create(SCOPE, "thing", id, object("state", "new"), object());
-          transaction.record(entry(id, LedgerEntry.CREATE));
-          return null;
-        });
+    world.write(transaction -> {
+      transaction.create(SCOPE, "thing", id, object("state", "new"), object());
+      transaction.record(entry(id, LedgerEntry.CREATE));
+      return null;
+    });
   }
 
   private static void delete(World world, String id) {
-    world.write(
-        transaction -> {
-          transaction.delete(new ResourceKey(SCOPE, "thing", id));
-          transaction.record(entry(id, LedgerEntry.DELETE));
-          return null;
-        });
+    world.write(transaction -> {
+      transaction.delete(new ResourceKey(SCOPE, "thing", id));
+      transaction.record(entry(id, LedgerEntry.DELETE));
+      return null;
+    });
   }
 
   private static List<String> ids(World world) {
@@ -80,16 +78,14 @@ class WorldTest {
     try (Ledger ledger = Ledger.open(folder.resolve("ledger.jsonl"), clock);
         World world = World.open(folder, ledger, clock)) {
       create(world, "a");
-      assertThatThrownBy(
-              () ->
-                  world.write(
-                      transaction -> {
-                        Resource made = transaction.create(SCOPE, "thing", "b", object(), object());
-                        transaction.put(made.with(shown -> shown.put("state", "changed")));
-                        transaction.delete(new ResourceKey(SCOPE, "thing", "a"));
-                        transaction.record(entry("b", LedgerEntry.CREATE));
-                        throw new IllegalArgumentException("refused");
-                      }))
+      assertThatThrownBy(() ->
+              world.write(transaction -> {
+                Resource made = transaction.create(SCOPE, "thing", "b", object(), object());
+                transaction.put(made.with(shown -> shown.put("state", "changed")));
+                transaction.delete(new ResourceKey(SCOPE, "thing", "a"));
+                transaction.record(entry("b", LedgerEntry.CREATE));
+                throw new IllegalArgumentException("refused");
+              }))
           .isInstanceOf(IllegalArgumentException.class);
       assertThat(ids(world)).containsExactly("a");
       assertThat(ledger.live()).extracting(LedgerEntry::id).containsExactly("a");
@@ -171,33 +167,26 @@ class WorldTest {
     try (Ledger ledger = Ledger.open(folder.resolve("ledger.jsonl"), clock);
         World world = World.open(folder, ledger, clock)) {
       for (String id : List.of("c", "a", "b")) {
-        world.write(
-            transaction ->
-                transaction.create(
-                    SCOPE,
-                    "thing",
-                    id,
-                    object("routes", Documents.array(object("through", one))),
-                    object()));
+        world.write(transaction ->
+            transaction.create(
+                SCOPE,
+                "thing",
+                id,
+                object("routes", Documents.array(object("through", one))),
+                object()));
       }
       assertThat(mentioning(world, one)).as("in order of creation").containsExactly("c", "a", "b");
       ResourceKey a = new ResourceKey(SCOPE, "thing", "a");
-      world.write(
-          transaction ->
-              transaction.put(
-                  transaction.find(a).orElseThrow().withHidden(h -> h.put("vpc", other))));
-      world.write(
-          transaction ->
-              transaction.put(
-                  transaction.find(a).orElseThrow().with(shown -> shown.remove("routes"))));
+      world.write(transaction ->
+          transaction.put(transaction.find(a).orElseThrow().withHidden(h -> h.put("vpc", other))));
+      world.write(transaction ->
+          transaction.put(transaction.find(a).orElseThrow().with(shown -> shown.remove("routes"))));
       delete(world, "c");
-      assertThatThrownBy(
-              () ->
-                  world.write(
-                      transaction -> {
-                        transaction.delete(new ResourceKey(SCOPE, "thing", "b"));
-                        throw new IllegalStateException("refused");
-                      }))
+      assertThatThrownBy(() ->
+              world.write(transaction -> {
+                transaction.delete(new ResourceKey(SCOPE, "thing", "b"));
+                throw new IllegalStateException("refused");
+              }))
           .hasMessage("refused");
       assertThat(mentioning(world, one)).containsExactly("b");
       assertThat(mentioning(world, other)).containsExactly("a");
@@ -219,9 +208,8 @@ class WorldTest {
           object(
               "name", "x", "port", 6443, "on", true, "tags", Documents.array(object("key", "k")));
       ResourceKey key = new ResourceKey(SCOPE, "thing", "a");
-      world.write(
-          transaction ->
-              transaction.create(SCOPE, "thing", "a", written.deepCopy(), object("none", "")));
+      world.write(transaction ->
+          transaction.create(SCOPE, "thing", "a", written.deepCopy(), object("none", "")));
       Resource kept = world.read(view -> view.find(key)).orElseThrow();
       assertThat(kept.shown()).isEqualTo(written).hasToString(written.toString());
       assertThat(written).isEqualTo(kept.shown());
@@ -244,21 +232,19 @@ class WorldTest {
       for (int i = 0; i < 15; i++) {
         String id = "balancer-" + i;
         balancers.add(
-            world.write(
-                change ->
-                    change.create(
-                        scope, "balancer", id, object("host", addresses.next(change)), object())));
+            world.write(change ->
+                change.create(
+                    scope, "balancer", id, object("host", addresses.next(change)), object())));
       }
       assertThatThrownBy(() -> world.write(addresses::next))
           .hasMessageContaining("capi.simulator.load-balancer.addresses");
 
       Resource deleted = balancers.get(6);
       String next =
-          world.write(
-              change -> {
-                change.delete(deleted.key());
-                return addresses.next(change);
-              });
+          world.write(change -> {
+            change.delete(deleted.key());
+            return addresses.next(change);
+          });
       assertThat(next).isEqualTo(deleted.text("host"));
     }
   }

@@ -42,9 +42,7 @@ class MaasCloudTest {
   @BeforeEach
   void start() {
     simulator =
-        Simulator.start(
-            SimulatorSettings.in(folder),
-            (_, _, _, _, _, _) -> new RecordingKubeadm());
+        Simulator.start(SimulatorSettings.in(folder), (_, _, _, _, _, _) -> new RecordingKubeadm());
     maas = new MaasRest(simulator.uri(), MaasCloud.API_KEY);
   }
 

@@ -64,15 +64,14 @@ class IgnitionTest {
   private static ObjectNode config(String version, String nodeName, String script, String dropin) {
     ObjectNode config = empty(version);
     Map.of("/etc/kubeadm.yml", nodeName, "/etc/kubeadm.sh", "#!/bin/bash\nset -e\n" + script)
-        .forEach(
-            (path, text) ->
-                config
-                    .withArray("/storage/files")
-                    .addObject()
-                    .put("filesystem", "root")
-                    .put("path", path)
-                    .putObject("contents")
-                    .put("source", dataUrl(text)));
+        .forEach((path, text) ->
+            config
+                .withArray("/storage/files")
+                .addObject()
+                .put("filesystem", "root")
+                .put("path", path)
+                .putObject("contents")
+                .put("source", dataUrl(text)));
     config
         .withArray("/systemd/units")
         .addObject()

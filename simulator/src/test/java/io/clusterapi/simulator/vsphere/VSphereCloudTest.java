@@ -24,9 +24,7 @@ class VSphereCloudTest {
   @BeforeEach
   void start() {
     simulator =
-        Simulator.start(
-            SimulatorSettings.in(folder),
-            (_, _, _, _, _, _) -> new RecordingKubeadm());
+        Simulator.start(SimulatorSettings.in(folder), (_, _, _, _, _, _) -> new RecordingKubeadm());
     client = new VimClient(simulator.uri());
     client.login("simulated-password");
   }

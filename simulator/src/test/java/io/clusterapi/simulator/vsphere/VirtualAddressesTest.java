@@ -28,12 +28,12 @@ class VirtualAddressesTest {
       delimiter = '|',
       textBlock =
           """
-    hostAliases | v1.31.9 | {name: cloud-provider, value: external} | false
-    hostAliases | v1.29.0 | cloud-provider: "external" | false
-    hostAliases | v1.32.0 | {name: cloud-provider, value: external} | true
-    hostAliases | v1.31.9 | {name: v, value: 2} | true
-    hostAliases, mountPath: /etc/hosts | v1.31.9 | cloud-provider: external | true
-    """)
+          hostAliases | v1.31.9 | {name: cloud-provider, value: external} | false
+          hostAliases | v1.29.0 | cloud-provider: "external" | false
+          hostAliases | v1.32.0 | {name: cloud-provider, value: external} | true
+          hostAliases | v1.31.9 | {name: v, value: 2} | true
+          hostAliases, mountPath: /etc/hosts | v1.31.9 | cloud-provider: external | true
+          """)
   void someKubeletsGiveKubeVipNoHostAliases(
       String manifest, String version, String kubeadm, boolean works) {
     assertThat(VirtualAddresses.findsApiServer(manifest, version, () -> kubeadm)).isEqualTo(works);

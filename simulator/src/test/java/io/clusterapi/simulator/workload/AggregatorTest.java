@@ -183,8 +183,7 @@ class AggregatorTest {
           @Override
           public void onClose(WatcherException cause) {}
         };
-    try (var _ =
-        client.genericKubernetesResources(TOYS).inNamespace("default").watch(watcher)) {
+    try (var _ = client.genericKubernetesResources(TOYS).inNamespace("default").watch(watcher)) {
       await().untilAsserted(() -> assertThat(seen).contains("ADDED bear"));
     }
   }

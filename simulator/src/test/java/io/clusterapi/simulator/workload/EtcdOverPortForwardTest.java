@@ -211,16 +211,12 @@ class EtcdOverPortForwardTest {
     cloud.powerOn(second);
     assertThat(client.nodes().list().getItems()).hasSize(3);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(client.nodes().withName(third.hostname()).get())
-                    .satisfies(
-                        node ->
-                            assertThat(node.getStatus().getConditions())
-                                .anyMatch(
-                                    c ->
-                                        c.getType().equals("Ready")
-                                            && c.getStatus().equals("Unknown"))));
+        .untilAsserted(() ->
+            assertThat(client.nodes().withName(third.hostname()).get())
+                .satisfies(node ->
+                    assertThat(node.getStatus().getConditions())
+                        .anyMatch(
+                            c -> c.getType().equals("Ready") && c.getStatus().equals("Unknown"))));
   }
 
   @Test

@@ -69,7 +69,8 @@ class EtcdStorageTest {
     simulated.alarm(simulated.members().get(1).id(), "CORRUPT", true);
 
     try (SnapshotStream snapshot =
-        connect(PATIENCE).snapshot(List.of(nodes.getFirst(), corrupt.hostname(), sound.hostname()))) {
+        connect(PATIENCE)
+            .snapshot(List.of(nodes.getFirst(), corrupt.hostname(), sound.hostname()))) {
       byte[] file = snapshot.readAllBytes();
 
       assertThat(snapshot.nodeName()).isEqualTo(sound.hostname());

@@ -35,13 +35,12 @@ class HelmLedgerTest {
       assertThat(ledger.live()).isEmpty();
       assertThat(ledger.all())
           .singleElement()
-          .satisfies(
-              entry -> {
-                assertThat(entry.type()).isEqualTo("helm-object");
-                assertThat(entry.name()).isEqualTo("ConfigMap shop/settings");
-                assertThat(entry.tags()).isEqualTo(Map.of("cluster", "c1"));
-                assertThat(entry.detail()).isEqualTo(Map.of("release", "shop/db"));
-              });
+          .satisfies(entry -> {
+            assertThat(entry.type()).isEqualTo("helm-object");
+            assertThat(entry.name()).isEqualTo("ConfigMap shop/settings");
+            assertThat(entry.tags()).isEqualTo(Map.of("cluster", "c1"));
+            assertThat(entry.detail()).isEqualTo(Map.of("release", "shop/db"));
+          });
     }
   }
 

@@ -47,16 +47,9 @@ class KubeadmJoinTest {
       assertThat(node.getSpec().getProviderID()).isNull();
       installCloudController(client);
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          client
-                              .nodes()
-                              .withName(worker.hostname())
-                              .get()
-                              .getSpec()
-                              .getProviderID())
-                      .isEqualTo("aws:///eu-central-1a/i-4"));
+          .untilAsserted(() ->
+              assertThat(client.nodes().withName(worker.hostname()).get().getSpec().getProviderID())
+                  .isEqualTo("aws:///eu-central-1a/i-4"));
       Node initialized = client.nodes().withName(worker.hostname()).get();
       assertThat(initialized.getSpec().getTaints())
           .extracting(taint -> taint.getKey())
@@ -198,10 +191,9 @@ class KubeadmJoinTest {
       cloud.restart();
       await()
           .ignoreExceptions()
-          .untilAsserted(
-              () ->
-                  assertThat(client.nodes().withName(first.hostname()).get().getMetadata().getUid())
-                      .isEqualTo(version));
+          .untilAsserted(() ->
+              assertThat(client.nodes().withName(first.hostname()).get().getMetadata().getUid())
+                  .isEqualTo(version));
       ClusterView view = cloud.clusters.clusters().getFirst();
       assertThat(view.members()).hasSize(2);
       assertThat(view.healthyVoters()).isEqualTo(2);

@@ -99,11 +99,10 @@ abstract class OnWorkloadCluster {
     client
         .nodes()
         .withName(machine.hostname())
-        .edit(
-            node -> {
-              node.getMetadata().getLabels().put("role", "worker");
-              return node;
-            });
+        .edit(node -> {
+          node.getMetadata().getLabels().put("role", "worker");
+          return node;
+        });
     return machine;
   }
 

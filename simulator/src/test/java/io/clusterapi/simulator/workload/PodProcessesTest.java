@@ -88,10 +88,8 @@ class PodProcessesTest {
 
   private Pod onlyPod(String label) {
     await()
-        .until(
-            () ->
-                client.pods().inNamespace("default").withLabel(label).list().getItems().size()
-                    == 1);
+        .until(() ->
+            client.pods().inNamespace("default").withLabel(label).list().getItems().size() == 1);
     return client.pods().inNamespace("default").withLabel(label).list().getItems().getFirst();
   }
 
@@ -177,13 +175,12 @@ class PodProcessesTest {
     assertThat(client.pods().resource(first).getLog()).contains("listening on");
     process(first).destroyForcibly();
     await()
-        .untilAsserted(
-            () -> {
-              Pod again = client.pods().resource(first).get();
-              assertThat(again.getStatus().getContainerStatuses().getFirst().getRestartCount())
-                  .isEqualTo(1);
-              assertThat(again.getStatus().getContainerStatuses().getFirst().getReady()).isTrue();
-            });
+        .untilAsserted(() -> {
+          Pod again = client.pods().resource(first).get();
+          assertThat(again.getStatus().getContainerStatuses().getFirst().getRestartCount())
+              .isEqualTo(1);
+          assertThat(again.getStatus().getContainerStatuses().getFirst().getReady()).isTrue();
+        });
 
     ProcessHandle old = process(client.pods().resource(first).get());
     client
@@ -191,26 +188,24 @@ class PodProcessesTest {
         .deployments()
         .inNamespace("default")
         .withName("greeting")
-        .edit(
-            deployment -> {
-              deployment
-                  .getSpec()
-                  .getTemplate()
-                  .getSpec()
-                  .getContainers()
-                  .getFirst()
-                  .getEnv()
-                  .get(2)
-                  .setValue("two");
-              return deployment;
-            });
+        .edit(deployment -> {
+          deployment
+              .getSpec()
+              .getTemplate()
+              .getSpec()
+              .getContainers()
+              .getFirst()
+              .getEnv()
+              .get(2)
+              .setValue("two");
+          return deployment;
+        });
     await()
-        .until(
-            () -> {
-              // The old Pod serves until the new one does.
-              assertThat(greeting()).contains("Good morning");
-              return greeting().contains("two") && !old.isAlive();
-            });
+        .until(() -> {
+          // The old Pod serves until the new one does.
+          assertThat(greeting()).contains("Good morning");
+          return greeting().contains("two") && !old.isAlive();
+        });
 
     ProcessHandle last = process(onlyPod("app=greeting"));
     client.apps().deployments().inNamespace("default").withName("greeting").delete();
@@ -371,22 +366,20 @@ class PodProcessesTest {
     client
         .namespaces()
         .withName("default")
-        .edit(
-            namespace ->
-                new NamespaceBuilder(namespace)
-                    .editMetadata()
-                    .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
-                    .endMetadata()
-                    .build());
-    assertThatThrownBy(
-            () ->
-                apply(
-                    """
-                    apiVersion: v1
-                    kind: Pod
-                    metadata: {name: careless, namespace: default}
-                    spec: {containers: [{name: main, image: test/shell}]}
-                    """))
+        .edit(namespace ->
+            new NamespaceBuilder(namespace)
+                .editMetadata()
+                .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
+                .endMetadata()
+                .build());
+    assertThatThrownBy(() ->
+            apply(
+                """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: careless, namespace: default}
+                spec: {containers: [{name: main, image: test/shell}]}
+                """))
         .hasMessageContaining("violates PodSecurity \"restricted:latest\"")
         .hasMessageContaining("runAsNonRoot != true");
   }
@@ -410,7 +403,8 @@ class PodProcessesTest {
                 PATIENCE.toSeconds(),
                 TimeUnit.SECONDS);
     assertThat(pod.getStatus().getPhase()).isEqualTo("Pending");
-    assertThat(pod.getStatus().getContainerStatuses().getFirst().getState().getWaiting().getReason())
+    assertThat(
+            pod.getStatus().getContainerStatuses().getFirst().getState().getWaiting().getReason())
         .isEqualTo("ErrImagePull");
   }
 }

@@ -50,13 +50,10 @@ class WatchTimeoutTest extends OnWorkloadCluster {
         cloud.clusters.find(cloud.clusters.clusters().getFirst().name()).orElseThrow().store();
     ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
     object.putObject("metadata").put("namespace", "default").put("name", "at-the-end");
-    return store.exclusively(
-        () -> {
-          long due = System.nanoTime() + TIMEOUT.plusMillis(300).toNanos();
-          await("the end of the watch").until(() -> System.nanoTime() - due > 0);
-          return store
-              .put(ObjectKey.core("configmaps", "default", "at-the-end"), object)
-              .revision();
-        });
+    return store.exclusively(() -> {
+      long due = System.nanoTime() + TIMEOUT.plusMillis(300).toNanos();
+      await("the end of the watch").until(() -> System.nanoTime() - due > 0);
+      return store.put(ObjectKey.core("configmaps", "default", "at-the-end"), object).revision();
+    });
   }
 }

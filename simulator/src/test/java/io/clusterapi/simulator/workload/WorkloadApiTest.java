@@ -122,13 +122,12 @@ class WorkloadApiTest extends OnWorkloadCluster {
       maps.resource(map("b", "1")).create();
       maps.withName("a").edit(one -> new ConfigMapBuilder(one).addToData("key", "2").build());
       maps.withName("a")
-          .edit(
-              one ->
-                  new ConfigMapBuilder(one)
-                      .editMetadata()
-                      .addToLabels("app", "other")
-                      .endMetadata()
-                      .build());
+          .edit(one ->
+              new ConfigMapBuilder(one)
+                  .editMetadata()
+                  .addToLabels("app", "other")
+                  .endMetadata()
+                  .build());
       await()
           .untilAsserted(
               () -> assertThat(seen).containsExactly("ADDED a1", "MODIFIED a2", "DELETED a2"));
@@ -210,11 +209,10 @@ class WorkloadApiTest extends OnWorkloadCluster {
     apples
         .inNamespace("default")
         .withName("red")
-        .edit(
-            one -> {
-              one.getMetadata().setFinalizers(List.of());
-              return one;
-            });
+        .edit(one -> {
+          one.getMetadata().setFinalizers(List.of());
+          return one;
+        });
     assertThat(apples.inNamespace("default").withName("red").get()).isNull();
   }
 
@@ -302,10 +300,9 @@ class WorkloadApiTest extends OnWorkloadCluster {
     assertThat(text).isNotEmpty();
     client.load(Files.newInputStream(manifests)).serverSideApply();
     await()
-        .untilAsserted(
-            () ->
-                assertThat(client.nodes().list().getItems())
-                    .allMatch(node -> node.getSpec().getProviderID() != null));
+        .untilAsserted(() ->
+            assertThat(client.nodes().list().getItems())
+                .allMatch(node -> node.getSpec().getProviderID() != null));
     assertThat(
             client
                 .apps()

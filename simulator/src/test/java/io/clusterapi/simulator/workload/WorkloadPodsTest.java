@@ -22,18 +22,17 @@ class WorkloadPodsTest extends OnWorkloadCluster {
     Machine one = worker(4);
     deploy(1);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        client
-                            .apps()
-                            .deployments()
-                            .inNamespace("app")
-                            .withName("web")
-                            .get()
-                            .getStatus()
-                            .getReadyReplicas())
-                    .isEqualTo(1));
+        .untilAsserted(() ->
+            assertThat(
+                    client
+                        .apps()
+                        .deployments()
+                        .inNamespace("app")
+                        .withName("web")
+                        .get()
+                        .getStatus()
+                        .getReadyReplicas())
+                .isEqualTo(1));
     String pod = pods().getFirst().getMetadata().getName();
     // The client turns the answer 429 into false and any other refusal into an exception.
     assertThat(client.pods().inNamespace("app").withName(pod).evict()).isFalse();
@@ -56,11 +55,10 @@ class WorkloadPodsTest extends OnWorkloadCluster {
                 "--timeout=" + CALL_TIMEOUT.toSeconds() + "s"))
         .contains("drained");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(pods())
-                    .hasSize(2)
-                    .allMatch(p -> two.hostname().equals(p.getSpec().getNodeName())));
+        .untilAsserted(() ->
+            assertThat(pods())
+                .hasSize(2)
+                .allMatch(p -> two.hostname().equals(p.getSpec().getNodeName())));
     assertThat(kubectl.output("get", "nodes")).contains("Ready,SchedulingDisabled");
   }
 
@@ -104,15 +102,14 @@ class WorkloadPodsTest extends OnWorkloadCluster {
         .configMaps()
         .inNamespace("kube-system")
         .withName("kubeadm-config")
-        .edit(
-            map -> {
-              ObjectNode config = Json.template(map.getData().get("ClusterConfiguration"));
-              Json.child(Json.child(config, "etcd"), "local")
-                  .put("imageRepository", "example.org/images")
-                  .put("imageTag", "3.6.6-0");
-              map.getData().put("ClusterConfiguration", Json.yaml(config));
-              return map;
-            });
+        .edit(map -> {
+          ObjectNode config = Json.template(map.getData().get("ClusterConfiguration"));
+          Json.child(Json.child(config, "etcd"), "local")
+              .put("imageRepository", "example.org/images")
+              .put("imageTag", "3.6.6-0");
+          map.getData().put("ClusterConfiguration", Json.yaml(config));
+          return map;
+        });
     cloud.joinControlPlane(2);
     await().until(() -> etcdImages().size() == 2);
     assertThat(etcdImages())

@@ -115,7 +115,8 @@ final class AccessOptions {
   void use(Access access, String program, Terminal terminal) {
     Kubeconfig plane = management.read(terminal);
     String name = plane.server().getAuthority() + "/" + contextName(terminal);
-    KubeconfigFile file = new KubeconfigFile(management.files(terminal).getFirst().toAbsolutePath());
+    KubeconfigFile file =
+        new KubeconfigFile(management.files(terminal).getFirst().toAbsolutePath());
     file.use(
         access.toConfig(name, pluginCommand(program, terminal), files(terminal)), plane.context());
     terminal.out().printf("The current context of %s is %s.%n", file.path(), name);
@@ -150,11 +151,10 @@ final class AccessOptions {
   private AccessRequest request(Terminal terminal) {
     long seconds =
         Durations.parse(duration)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "--duration is " + duration + ", which is not a valid duration.",
-                        "Specify a duration such as 30m or 8h."));
+            .orElseThrow(() ->
+                new Failure(
+                    "--duration is " + duration + ", which is not a valid duration.",
+                    "Specify a duration such as 30m or 8h."));
     return new AccessRequest(
         management.namespace(management.read(terminal)),
         cluster,

@@ -83,11 +83,10 @@ final class GetAccount implements Runnable {
         Stream.of(ProgramAccount.Format.values())
             .filter(known -> known.name().equalsIgnoreCase(output))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "--output is " + output + ", which is not a supported format.",
-                        "Choose kubeconfig, flux or argocd."));
+            .orElseThrow(() ->
+                new Failure(
+                    "--output is " + output + ", which is not a supported format.",
+                    "Choose kubeconfig, flux or argocd."));
     Kubeconfig own = management.read(terminal);
     String namespace = management.namespace(own);
     ProgramAccount account = new ProgramAccount(ApiClient.of(own, terminal::warn), namespace, name);

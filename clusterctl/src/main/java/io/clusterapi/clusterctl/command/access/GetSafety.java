@@ -89,10 +89,9 @@ final class GetSafety implements Callable<Integer> {
       return Durations.parse(text)
           .filter(seconds -> seconds > 0)
           .map(Duration::ofSeconds)
-          .orElseThrow(
-              () ->
-                  new CommandLine.TypeConversionException(
-                      "'" + text + "' is not a positive duration, such as 90m or 48h"));
+          .orElseThrow(() ->
+              new CommandLine.TypeConversionException(
+                  "'" + text + "' is not a positive duration, such as 90m or 48h"));
     }
   }
 

@@ -200,12 +200,11 @@ final class RotateCluster implements Runnable {
     }
     List<String> keys = targets == null ? CredentialRotationSpec.TARGETS : targets;
     keys.forEach(spec.putArray("targets")::add);
-    replacements.forEach(
-        (target, secret) ->
-            spec.withArrayProperty("replacements")
-                .addObject()
-                .put("target", target)
-                .put("secretName", secret));
+    replacements.forEach((target, secret) ->
+        spec.withArrayProperty("replacements")
+            .addObject()
+            .put("target", target)
+            .put("secretName", secret));
     String name = order.create(spec.put("clusterUID", clusterUid), Map.of());
     terminal.out().println("The rotation replaces: " + String.join(", ", keys));
     return name;

@@ -115,9 +115,8 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
 
   void cancel() {
     List<ObjectNode> requests = findRequests(readLivingCluster());
-    requests.forEach(
-        request ->
-            api.delete(OPERATIONS, REQUEST, namespace, request.at("/metadata/name").asText()));
+    requests.forEach(request ->
+        api.delete(OPERATIONS, REQUEST, namespace, request.at("/metadata/name").asText()));
     // A grace period may have ended meanwhile.
     readLivingCluster();
     out.printf(

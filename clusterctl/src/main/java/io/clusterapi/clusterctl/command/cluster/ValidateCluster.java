@@ -73,8 +73,7 @@ final class ValidateCluster implements Callable<Integer> {
         ClusterObjects.fetch(api, namespace, name)
             .orElseThrow(() -> Management.noCluster(namespace, name));
     Validation validation =
-        new Validation(
-            api, cluster, request, output == null ? terminal.err()::println : _ -> {});
+        new Validation(api, cluster, request, output == null ? terminal.err()::println : _ -> {});
     return Interruptions.guard(
         () -> terminal.err().println("Interrupted. Cleaning up."), () -> print(validation.run()));
   }

@@ -114,11 +114,10 @@ public final class Convert implements Runnable {
       ConvertedManifest result = ConvertedManifest.of(object.tree());
       result
           .dropped()
-          .forEach(
-              path ->
-                  terminal
-                      .err()
-                      .printf("warning: %s: dropped %s, which %s lacks.%n", name, path, version));
+          .forEach(path ->
+              terminal
+                  .err()
+                  .printf("warning: %s: dropped %s, which %s lacks.%n", name, path, version));
       return result.object();
     } catch (ConversionRefused e) {
       throw new Failure(name + " cannot be converted: " + e.getMessage() + ".", "");

@@ -85,11 +85,9 @@ final class GeneratePolicy implements Runnable {
     ProviderPolicy policy =
         ProviderCatalog.named(provider)
             .flatMap(addons ? ProviderDescriptor::addonPolicy : ProviderDescriptor::policy)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "There is no cloud permissions policy for %s.".formatted(provider),
-                        choice()));
+            .orElseThrow(() ->
+                new Failure(
+                    "There is no cloud permissions policy for %s.".formatted(provider), choice()));
     requireWhole(provider, objects);
     List<String> chosen = choose(provider, policy, objects);
     if (addons && policy.rights(chosen).isEmpty()) {

@@ -48,16 +48,13 @@ public final class Logout implements Runnable {
     SavedLogin saved =
         file.findManagementContext(named)
             .flatMap(context -> SavedLogin.find(file, context))
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "%s in %s was not created by clusterctl login."
-                            .formatted(
-                                named
-                                    .map(name -> "The context " + name)
-                                    .orElse("The current context"),
-                                file.path()),
-                        "Specify the URL at which you logged in."));
+            .orElseThrow(() ->
+                new Failure(
+                    "%s in %s was not created by clusterctl login."
+                        .formatted(
+                            named.map(name -> "The context " + name).orElse("The current context"),
+                            file.path()),
+                    "Specify the URL at which you logged in."));
     URI server = saved.server();
     try {
       saved.token().ifPresent(LoginApi.trusting(server, saved.authority())::end);

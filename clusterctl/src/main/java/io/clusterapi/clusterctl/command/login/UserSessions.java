@@ -88,14 +88,13 @@ final class UserSessions {
   private static List<ObjectNode> listGrants(ApiClient api, String name) {
     return api.list(OperationObjects.API_VERSION, "AccessGrant", "").items().stream()
         .filter(grant -> grant.at("/spec/user").asText().equals(name))
-        .map(
-            grant ->
-                Mapper.json()
-                    .createObjectNode()
-                    .put("namespace", grant.at("/metadata/namespace").asText())
-                    .put("cluster", grant.at("/spec/clusterName").asText())
-                    .put("role", grant.at("/spec/role").asText())
-                    .put("expires", grant.at("/status/expiresAt").textValue()))
+        .map(grant ->
+            Mapper.json()
+                .createObjectNode()
+                .put("namespace", grant.at("/metadata/namespace").asText())
+                .put("cluster", grant.at("/spec/clusterName").asText())
+                .put("role", grant.at("/spec/role").asText())
+                .put("expires", grant.at("/status/expiresAt").textValue()))
         .toList();
   }
 

@@ -122,10 +122,9 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<PlaneRestore> backup =
         Optional.ofNullable(file)
             .map(terminal.workingDirectory()::resolve)
-            .map(
-                path ->
-                    new PlaneRestore(
-                        path, archive.existingPassphrase(terminal), terminal.out()::println));
+            .map(path ->
+                new PlaneRestore(
+                    path, archive.existingPassphrase(terminal), terminal.out()::println));
     if (verify) {
       return 0;
     }

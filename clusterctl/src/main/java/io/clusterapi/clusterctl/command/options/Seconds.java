@@ -8,9 +8,8 @@ public final class Seconds implements CommandLine.ITypeConverter<Integer> {
   @Override
   public Integer convert(String text) {
     return Durations.parse(text.matches("[+-]?\\d+") ? text + "s" : text)
-        .orElseThrow(
-            () ->
-                new CommandLine.TypeConversionException(
-                    "'" + text + "' is not a valid duration; use a value such as 90s, 30m or 1d"));
+        .orElseThrow(() ->
+            new CommandLine.TypeConversionException(
+                "'" + text + "' is not a valid duration; use a value such as 90s, 30m or 1d"));
   }
 }

@@ -75,11 +75,9 @@ public final class Check implements Callable<Integer> {
         objects.stream()
             .filter(object -> object.path("kind").asText().equals("Cluster"))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "The files contain no Cluster.",
-                        "Specify all files of the cluster with -f."));
+            .orElseThrow(() ->
+                new Failure(
+                    "The files contain no Cluster.", "Specify all files of the cluster with -f."));
     ApiClient api = management.connect(terminal);
     String namespace = cluster.at("/metadata/namespace").asText();
     ObjectNode request = Mapper.json().createObjectNode();

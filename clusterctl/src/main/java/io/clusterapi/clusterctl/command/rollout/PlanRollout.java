@@ -67,17 +67,15 @@ final class PlanRollout implements Callable<Integer> {
         Durations.parse(each)
             .filter(seconds -> seconds >= 0)
             .map(Duration::ofSeconds)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "--each is \"%s\", which is not a valid duration.".formatted(each),
-                        "Use a value such as 20m."));
+            .orElseThrow(() ->
+                new Failure(
+                    "--each is \"%s\", which is not a valid duration.".formatted(each),
+                    "Use a value such as 20m."));
     List<ObjectNode> manifests = PlanTopology.read(terminal, files);
     ApiClient api = options.management.connect(terminal);
-    manifests.forEach(
-        one ->
-            one.withObject("/metadata")
-                .putIfAbsent("namespace", one.textNode(options.management.namespace(api))));
+    manifests.forEach(one ->
+        one.withObject("/metadata")
+            .putIfAbsent("namespace", one.textNode(options.management.namespace(api))));
     Fleet fleet = Fleet.read(api, options.namespace(api), terminal::warn);
     Instant now = terminal.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     FleetPlan plan = FleetProposal.of(api, fleet, manifests, terminal::warn).plan(now, duration);

@@ -254,29 +254,27 @@ public final class Rollout implements Runnable {
     String namespace = management.namespace(api);
     ObjectNode object =
         api.get(type.apiVersion(), type.kind(), namespace, parts[1])
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "There is no "
-                            + type.kind()
-                            + " "
-                            + parts[1]
-                            + " in the namespace "
-                            + namespace
-                            + ".",
-                        "List the objects with kubectl get "
-                            + type.plural()
-                            + " -A, and specify the namespace with -n."));
+            .orElseThrow(() ->
+                new Failure(
+                    "There is no "
+                        + type.kind()
+                        + " "
+                        + parts[1]
+                        + " in the namespace "
+                        + namespace
+                        + ".",
+                    "List the objects with kubectl get "
+                        + type.plural()
+                        + " -A, and specify the namespace with -n."));
     return new Target(api, type, namespace, parts[1], object);
   }
 
   private static ResourceType type(ApiClient api, String group, String kind) {
     return api.typeInGroup(group, kind)
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "The management API does not serve " + kind + ".",
-                    "Check that the management plane's services are running."));
+        .orElseThrow(() ->
+            new Failure(
+                "The management API does not serve " + kind + ".",
+                "Check that the management plane's services are running."));
   }
 
   private static boolean isAfter(String time, Instant now) {

@@ -102,11 +102,10 @@ public final class UndoUpgrade implements Runnable {
         new UndoPlan(
             facts,
             client.list("EtcdSnapshot").stream()
-                .filter(
-                    one ->
-                        chosen == null
-                            ? !OperationObjects.isTakenByRestore(one)
-                            : chosen.equals(MovingObjects.name(one)))
+                .filter(one ->
+                    chosen == null
+                        ? !OperationObjects.isTakenByRestore(one)
+                        : chosen.equals(MovingObjects.name(one)))
                 .toList(),
             resumed.isPresent(),
             images);
@@ -145,12 +144,11 @@ public final class UndoUpgrade implements Runnable {
         client.namespace(), name, plan.version(), MovingObjects.name(plan.snapshot()));
     plan.lines().forEach(out::println);
     plan.findEarlierSnapshot()
-        .ifPresent(
-            earlier ->
-                out.printf(
-                    "The selected snapshot was taken after the upgrade had begun."
-                        + " To roll back further, add --snapshot %s.%n",
-                    MovingObjects.name(earlier)));
+        .ifPresent(earlier ->
+            out.printf(
+                "The selected snapshot was taken after the upgrade had begun."
+                    + " To roll back further, add --snapshot %s.%n",
+                MovingObjects.name(earlier)));
     out.printf(
         "All data written to etcd after %s will be lost. The cluster's API is down during"
             + " the restore.%n",

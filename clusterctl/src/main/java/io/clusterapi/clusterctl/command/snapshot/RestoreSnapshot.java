@@ -138,9 +138,8 @@ final class RestoreSnapshot implements Runnable {
   private boolean isRepeatOf(ObjectNode restore, OperationClient client, ObjectNode cluster) {
     return isAsked(restore)
         && findSnapshot(client, cluster)
-            .map(
-                snapshot ->
-                    uses(restore, snapshot) || hasOnlyScheduledNews(restore, client, cluster))
+            .map(snapshot ->
+                uses(restore, snapshot) || hasOnlyScheduledNews(restore, client, cluster))
             .orElse(true);
   }
 
@@ -280,25 +279,23 @@ final class RestoreSnapshot implements Runnable {
 
   private List<ObjectNode> listCandidates(OperationClient client, ObjectNode cluster) {
     return client.list("EtcdSnapshot").stream()
-        .filter(
-            one ->
-                snapshotName == null
-                    ? consent.covers(one, cluster) && !OperationObjects.isTakenByRestore(one)
-                    : snapshotName.equals(MovingObjects.name(one)))
+        .filter(one ->
+            snapshotName == null
+                ? consent.covers(one, cluster) && !OperationObjects.isTakenByRestore(one)
+                : snapshotName.equals(MovingObjects.name(one)))
         .toList();
   }
 
   private ObjectNode chooseSnapshot(OperationClient client, ObjectNode cluster) {
     return findSnapshot(client, cluster)
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "Cluster %s/%s has no verified snapshot%s."
-                        .formatted(
-                            client.namespace(),
-                            client.cluster(),
-                            snapshotName == null ? "" : " " + snapshotName),
-                    "See: clusterctl snapshot list %s -n %s"
-                        .formatted(client.cluster(), client.namespace())));
+        .orElseThrow(() ->
+            new Failure(
+                "Cluster %s/%s has no verified snapshot%s."
+                    .formatted(
+                        client.namespace(),
+                        client.cluster(),
+                        snapshotName == null ? "" : " " + snapshotName),
+                "See: clusterctl snapshot list %s -n %s"
+                    .formatted(client.cluster(), client.namespace())));
   }
 }

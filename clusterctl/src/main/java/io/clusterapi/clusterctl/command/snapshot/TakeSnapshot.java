@@ -52,13 +52,12 @@ final class TakeSnapshot implements Runnable {
     terminal.out().printf("Created EtcdSnapshot %s/%s.%n", client.namespace(), snapshot);
     options
         .await(terminal, client, "EtcdSnapshot", snapshot)
-        .ifPresent(
-            ready ->
-                terminal
-                    .out()
-                    .printf(
-                        "The snapshot is verified: %s, in the file %s%n",
-                        SnapshotTables.size(ready), ready.at("/status/path").asText()));
+        .ifPresent(ready ->
+            terminal
+                .out()
+                .printf(
+                    "The snapshot is verified: %s, in the file %s%n",
+                    SnapshotTables.size(ready), ready.at("/status/path").asText()));
   }
 
   private String chooseStore(OperationClient client) {

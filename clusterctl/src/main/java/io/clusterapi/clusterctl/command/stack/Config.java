@@ -67,10 +67,9 @@ public final class Config implements Runnable {
       providers.add(new Provider("cluster-api", "CoreProvider", "base"));
       providers.add(new Provider("kubeadm", "BootstrapProvider", "base"));
       providers.add(new Provider("kubeadm", "ControlPlaneProvider", "base"));
-      Choices.PROVIDERS.forEach(
-          name ->
-              providers.add(
-                  new Provider(name, "InfrastructureProvider", "components/provider-" + name)));
+      Choices.PROVIDERS.forEach(name ->
+          providers.add(
+              new Provider(name, "InfrastructureProvider", "components/provider-" + name)));
       for (ClusterctlConfig.Entry entry : config.read(terminal).providers()) {
         int file = entry.url().lastIndexOf('/') + 1;
         if (providers.stream()
@@ -92,13 +91,12 @@ public final class Config implements Runnable {
         }
         case "yaml" -> {
           ArrayNode list = JsonNodeFactory.instance.arrayNode();
-          providers.forEach(
-              one ->
-                  list.addObject()
-                      .put("File", one.file())
-                      .put("Name", one.name())
-                      .put("ProviderType", one.type())
-                      .put("URL", one.url()));
+          providers.forEach(one ->
+              list.addObject()
+                  .put("File", one.file())
+                  .put("Name", one.name())
+                  .put("ProviderType", one.type())
+                  .put("URL", one.url()));
           YamlText.of(List.of(list)).lines().forEach(terminal.data()::println);
         }
         default ->

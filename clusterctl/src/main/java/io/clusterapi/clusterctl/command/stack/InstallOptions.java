@@ -137,16 +137,14 @@ public final class InstallOptions {
           "--monitoring-label is set, but monitoring is not enabled in the installation.",
           "Add --monitoring.");
     }
-    monitoringLabels.forEach(
-        (key, value) -> {
-          Optional<String> wrong = Names.qualifiedName(key).or(() -> Names.labelValue(value));
-          if (wrong.isPresent()) {
-            throw Text.failure(
-                "--monitoring-label %s=%s is not a valid label: %s."
-                    .formatted(key, value, wrong.get()),
-                "Correct the option.");
-          }
-        });
+    monitoringLabels.forEach((key, value) -> {
+      Optional<String> wrong = Names.qualifiedName(key).or(() -> Names.labelValue(value));
+      if (wrong.isPresent()) {
+        throw Text.failure(
+            "--monitoring-label %s=%s is not a valid label: %s.".formatted(key, value, wrong.get()),
+            "Correct the option.");
+      }
+    });
     Map<String, String> labels = new TreeMap<>(known.monitoringLabels());
     labels.putAll(monitoringLabels);
     labels.values().removeIf(String::isEmpty);

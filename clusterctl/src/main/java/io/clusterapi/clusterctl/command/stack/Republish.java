@@ -80,12 +80,11 @@ public final class Republish implements Callable<Integer> {
   private void print(JsonNode state, JsonNode before) {
     state
         .path("services")
-        .forEachEntry(
-            (name, service) -> {
-              if (!service.equals(before.path("services").path(name))) {
-                terminal.out().printf("%s: %s%n", name, service.path("phase").asText());
-              }
-            });
+        .forEachEntry((name, service) -> {
+          if (!service.equals(before.path("services").path(name))) {
+            terminal.out().printf("%s: %s%n", name, service.path("phase").asText());
+          }
+        });
   }
 
   private static JsonNode ask(ApiClient api, boolean start) {

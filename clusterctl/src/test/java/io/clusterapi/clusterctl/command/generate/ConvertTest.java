@@ -19,25 +19,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConvertTest extends CommandTest {
   private static final String OLD =
       """
-    apiVersion: cluster.x-k8s.io/v1beta1
-    kind: MachineDeployment
-    metadata: {name: md}
-    spec:
-      revisionHistoryLimit: 3
-      template:
-        spec:
-          nodeDrainTimeout: 10m
-          infrastructureRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: AWSMachineTemplate, name: a}
-    ---
-    apiVersion: bootstrap.cluster.x-k8s.io/v1beta1
-    kind: KubeadmConfig
-    metadata: {name: config}
-    spec: {joinConfiguration: {nodeRegistration: {kubeletExtraArgs: {v: "2"}}}}
-    ---
-    {apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {a: "010"}}
-    ---
-    {apiVersion: example.com/v1beta1, kind: Cluster, metadata: {name: foreign}}
-    """;
+      apiVersion: cluster.x-k8s.io/v1beta1
+      kind: MachineDeployment
+      metadata: {name: md}
+      spec:
+        revisionHistoryLimit: 3
+        template:
+          spec:
+            nodeDrainTimeout: 10m
+            infrastructureRef: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: AWSMachineTemplate, name: a}
+      ---
+      apiVersion: bootstrap.cluster.x-k8s.io/v1beta1
+      kind: KubeadmConfig
+      metadata: {name: config}
+      spec: {joinConfiguration: {nodeRegistration: {kubeletExtraArgs: {v: "2"}}}}
+      ---
+      {apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {a: "010"}}
+      ---
+      {apiVersion: example.com/v1beta1, kind: Cluster, metadata: {name: foreign}}
+      """;
 
   @BeforeEach
   void writeManifest() throws IOException {
@@ -54,15 +54,15 @@ class ConvertTest extends CommandTest {
         .isEqualTo(
             read(
                 """
-    apiVersion: cluster.x-k8s.io/v1beta2
-    kind: MachineDeployment
-    metadata: {name: md}
-    spec:
-      template:
-        spec:
-          deletion: {nodeDrainTimeoutSeconds: 600}
-          infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachineTemplate, name: a}
-    """));
+                apiVersion: cluster.x-k8s.io/v1beta2
+                kind: MachineDeployment
+                metadata: {name: md}
+                spec:
+                  template:
+                    spec:
+                      deletion: {nodeDrainTimeoutSeconds: 600}
+                      infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachineTemplate, name: a}
+                """));
     assertThat(objects.subList(1, 4)).isEqualTo(read(OLD).subList(1, 4));
     assertThat(err.toString().lines())
         .containsExactly(
@@ -113,11 +113,11 @@ class ConvertTest extends CommandTest {
       delimiter = '|',
       textBlock =
           """
-    10m | soon | v1beta2 | MachineDeployment md cannot be converted: spec.template.spec.nodeDrainTimeout
-    v1beta1 | v1alpha4 | v1beta2 | is not served as cluster.x-k8s.io/v1alpha4
-    10m | [ | v1beta2 | The manifest cannot be read
-    10m | 10m | v1beta1 | Use --to-version v1beta2
-    """)
+          10m | soon | v1beta2 | MachineDeployment md cannot be converted: spec.template.spec.nodeDrainTimeout
+          v1beta1 | v1alpha4 | v1beta2 | is not served as cluster.x-k8s.io/v1alpha4
+          10m | [ | v1beta2 | The manifest cannot be read
+          10m | 10m | v1beta1 | Use --to-version v1beta2
+          """)
   void aFailureWritesNothing(String good, String bad, String version, String message)
       throws IOException {
     Path file = Files.writeString(folder.resolve("old.yaml"), OLD.replace(good, bad));

@@ -188,17 +188,17 @@ class GeneratePolicyTest extends CommandTest {
   void aSharedVSphereAccountGetsOneJointRole() throws IOException {
     String file =
         """
-    {apiVersion: x.example/v1, kind: VSphereCluster, metadata: {name: demo}}
-    ---
-    {apiVersion: v1, kind: Secret, metadata: {name: demo}, stringData: {username: capi@lab}}
-    ---
-    {apiVersion: v1, kind: Secret, metadata: {name: addons}, stringData: {values.yaml: "user: %s"}}
-    ---
-    apiVersion: x.example/v1
-    kind: HelmChartProxy
-    metadata: {name: storage}
-    spec: {chartName: vsphere-csi, valuesFrom: [{secretName: addons}]}
-    """;
+        {apiVersion: x.example/v1, kind: VSphereCluster, metadata: {name: demo}}
+        ---
+        {apiVersion: v1, kind: Secret, metadata: {name: demo}, stringData: {username: capi@lab}}
+        ---
+        {apiVersion: v1, kind: Secret, metadata: {name: addons}, stringData: {values.yaml: "user: %s"}}
+        ---
+        apiVersion: x.example/v1
+        kind: HelmChartProxy
+        metadata: {name: storage}
+        spec: {chartName: vsphere-csi, valuesFrom: [{secretName: addons}]}
+        """;
     Files.writeString(folder.resolve("shared.yaml"), file.formatted("capi@lab"));
     Files.writeString(folder.resolve("separate.yaml"), file.formatted("csi@lab"));
 
@@ -229,13 +229,13 @@ class GeneratePolicyTest extends CommandTest {
       delimiter = '|',
       textBlock =
           """
-    path: /spec/identityRef/name, valueFrom: {variable: identity} | false
-    path: /spec/identity, value: UserAssigned | false
-    path: /spec/identity, value: SystemAssigned | true
-    path: /spec, value: {identity: SystemAssigned} | true
-    path: /spec/identity, valueFrom: {variable: kind} | true
-    path: /spec, valueFrom: {template: "identity: {{ .kind }}"} | true
-    """)
+          path: /spec/identityRef/name, valueFrom: {variable: identity} | false
+          path: /spec/identity, value: UserAssigned | false
+          path: /spec/identity, value: SystemAssigned | true
+          path: /spec, value: {identity: SystemAssigned} | true
+          path: /spec/identity, valueFrom: {variable: kind} | true
+          path: /spec, valueFrom: {template: "identity: {{ .kind }}"} | true
+          """)
   void aClassMayAssignRolesOnlyIfAPatchCanNeedIt(String patch, boolean needed) throws IOException {
     write(
         "class.yaml",

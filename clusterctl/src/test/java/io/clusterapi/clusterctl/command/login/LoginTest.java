@@ -255,17 +255,14 @@ class LoginTest {
     String callback = "http://127.0.0.1:" + port + "/callback?";
     browser
         .sendAsync(get(callback + "state=other&error=x"), HttpResponse.BodyHandlers.discarding())
-        .thenCompose(
-            _ ->
-                browser.sendAsync(
-                    get(callback + "state=own&" + returned),
-                    HttpResponse.BodyHandlers.discarding()))
-        .thenAccept(
-            answer -> {
-              if (answer.statusCode() != 200) {
-                returnAsBrowser(port);
-              }
-            });
+        .thenCompose(_ ->
+            browser.sendAsync(
+                get(callback + "state=own&" + returned), HttpResponse.BodyHandlers.discarding()))
+        .thenAccept(answer -> {
+          if (answer.statusCode() != 200) {
+            returnAsBrowser(port);
+          }
+        });
   }
 
   private static HttpRequest get(String address) {

@@ -117,7 +117,8 @@ class FleetCommandsTest extends CommandTest {
         .put(
             RolloutAnnotations.STATE,
             """
-            {"change":{"id":"r1","version":"","cause":"Rotation"},"closed":true,"deferred":{"id":"c1"}}""");
+            {"change":{"id":"r1","version":"","cause":"Rotation"},"closed":true,"deferred":{"id":"c1"}}\
+            """);
 
     rollout("status");
     assertThat(out.toString())
@@ -318,10 +319,9 @@ class FleetCommandsTest extends CommandTest {
         request -> {
           asked.add(request);
           RolloutStates.Collector states =
-              new RolloutStates.Collector(
-                  key ->
-                      Optional.ofNullable(
-                          server.object(POLICY.replace("/fleet", key.replace("team", "")))));
+              new RolloutStates.Collector(key ->
+                  Optional.ofNullable(
+                      server.object(POLICY.replace("/fleet", key.replace("team", "")))));
           request.path("policies").forEach(key -> states.addPolicy(key.asText()));
           request
               .path("clusters")

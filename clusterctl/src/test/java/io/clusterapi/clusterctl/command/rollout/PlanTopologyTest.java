@@ -53,11 +53,9 @@ class PlanTopologyTest extends CommandTest {
   private Path generate(String provider) {
     Template.parse(BuiltInTemplates.read(provider, "topology")).variables().stream()
         .filter(Variable::required)
-        .forEach(
-            one ->
-                environment.put(
-                    one.name(),
-                    one.name().matches(".*_(IMAGE|TEMPLATE)") ? "kube-v1.30.0" : "some"));
+        .forEach(one ->
+            environment.put(
+                one.name(), one.name().matches(".*_(IMAGE|TEMPLATE)") ? "kube-v1.30.0" : "some"));
     assertThat(
             run(
                 "generate",

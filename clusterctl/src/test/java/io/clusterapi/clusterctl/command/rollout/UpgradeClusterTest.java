@@ -98,8 +98,7 @@ class UpgradeClusterTest extends CommandTest {
     given("a gateway with a newer check");
     server.routes.put(
         "upgrades",
-        _ ->
-            Mapper.valueToTree(UpgradeAnswer.of(new UpgradeRejected("Too early.", "Wait."))));
+        _ -> Mapper.valueToTree(UpgradeAnswer.of(new UpgradeRejected("Too early.", "Wait."))));
     assertThat(run("upgrade", "cluster", "demo", "--to=v1.34.2", "--dry-run")).isOne();
     assertThat(err.toString().lines()).containsExactly("error: Too early.", "Wait.");
 

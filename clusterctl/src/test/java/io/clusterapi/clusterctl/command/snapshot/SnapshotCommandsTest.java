@@ -275,12 +275,11 @@ class SnapshotCommandsTest extends CommandTest {
 
   private void putSnapshots() {
     Map.of("old", "08", "new", "09")
-        .forEach(
-            (name, hour) -> {
-              ObjectNode snapshot = ready(own("EtcdSnapshot", name));
-              snapshot.withObject("/status").put("takenAt", "2026-01-01T" + hour + ":00:00Z");
-              server.put(snapshot);
-            });
+        .forEach((name, hour) -> {
+          ObjectNode snapshot = ready(own("EtcdSnapshot", name));
+          snapshot.withObject("/status").put("takenAt", "2026-01-01T" + hour + ":00:00Z");
+          server.put(snapshot);
+        });
     server.put(in(own("EtcdSnapshot", "broken"), Progress.stalled("Failed", "cut")));
   }
 

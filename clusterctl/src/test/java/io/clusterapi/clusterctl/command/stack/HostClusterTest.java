@@ -124,10 +124,9 @@ public abstract class HostClusterTest extends CommandTest {
   /** The tags of the services that are scaled up. */
   Set<String> runningTags() {
     return server.all().values().stream()
-        .filter(
-            object ->
-                object.path("kind").asText().equals("Deployment")
-                    && object.at("/spec/replicas").asInt() > 0)
+        .filter(object ->
+            object.path("kind").asText().equals("Deployment")
+                && object.at("/spec/replicas").asInt() > 0)
         .map(object -> object.findPath("image").asText().replaceFirst(".*:", ""))
         .collect(Collectors.toSet());
   }

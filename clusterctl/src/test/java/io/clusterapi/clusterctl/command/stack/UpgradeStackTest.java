@@ -48,11 +48,10 @@ class UpgradeStackTest extends HostClusterTest {
   @Test
   void oldServicesNeverStartOnMigratedData() {
     ok("init --image-tag old");
-    editInventory(
-        text ->
-            asRuledOut(text)
-                .replace(Version.read(), "0.8.0")
-                .replace(DataFormat.builtIn().events(), "older"));
+    editInventory(text ->
+        asRuledOut(text)
+            .replace(Version.read(), "0.8.0")
+            .replace(DataFormat.builtIn().events(), "older"));
     showUnchanging("init", "upgrade plan");
     ObjectNode untouched = server.object(DEPLOYMENTS + "gateway");
     show("upgrade apply --image-tag " + MISSING);

@@ -56,11 +56,10 @@ public final class DescribedAnswers {
     document
         .path("paths")
         .properties()
-        .forEach(
-            path ->
-                paths.put(
-                    Pattern.compile(path.getKey().replaceAll("\\{\\w+}", "[^/]+") + "/?"),
-                    path.getValue()));
+        .forEach(path ->
+            paths.put(
+                Pattern.compile(path.getKey().replaceAll("\\{\\w+}", "[^/]+") + "/?"),
+                path.getValue()));
   }
 
   private static void forbidOtherFields(JsonNode schema) {

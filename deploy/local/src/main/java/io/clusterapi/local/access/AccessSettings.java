@@ -114,34 +114,30 @@ public record AccessSettings(
 
   private static URI parseUrl(String text) {
     return parse(text.replaceFirst("(:443)?/?$", ""))
-        .orElseThrow(
-            () ->
-                invalid(
-                    URL,
-                    text,
-                    "https://HOST or https://HOST:PORT, with a host that clients can"
-                        + " reach and no path"));
+        .orElseThrow(() ->
+            invalid(
+                URL,
+                text,
+                "https://HOST or https://HOST:PORT, with a host that clients can"
+                    + " reach and no path"));
   }
 
   private static URI parseAddress(String text) {
     return parse("https://" + text)
         .filter(address -> address.getPort() >= 1024)
-        .orElseThrow(
-            () ->
-                invalid(
-                    KAFKA_ADDRESS,
-                    text,
-                    "HOST:PORT, with a host that clients can reach and a port of 1024 or higher"));
+        .orElseThrow(() ->
+            invalid(
+                KAFKA_ADDRESS,
+                text,
+                "HOST:PORT, with a host that clients can reach and a port of 1024 or higher"));
   }
 
   private static Optional<URI> parse(String text) {
     try {
       return Optional.of(new URI(text.toLowerCase(Locale.ROOT)))
           .filter(url -> url.toString().matches("https://[^/?#@%]*[^/?#@:]"))
-          .filter(
-              url ->
-                  url.getHost() != null
-                      && !url.getHost().matches("0\\.0\\.0\\.0|\\[::]|\\d+|.*\\."))
+          .filter(url ->
+              url.getHost() != null && !url.getHost().matches("0\\.0\\.0\\.0|\\[::]|\\d+|.*\\."))
           .filter(url -> url.getPort() != 0 && url.getPort() <= 65_535);
     } catch (URISyntaxException _) {
       return Optional.empty();

@@ -20,12 +20,12 @@ public record TopicEndpoint(String address, boolean tls, Optional<String> ca) {
     TopicUsers.TopicUser user = credentials.user();
     String common =
         """
-  # Keep this file private. The password cannot be shown again.
-  # The names of your consumer groups must begin with "%s"
-  bootstrap.servers=%s
-  security.protocol=%s
-  sasl.mechanism=%s
-  """
+        # Keep this file private. The password cannot be shown again.
+        # The names of your consumer groups must begin with "%s"
+        bootstrap.servers=%s
+        security.protocol=%s
+        sasl.mechanism=%s
+        """
             .formatted(
                 user.groupPrefix(),
                 address,
@@ -43,9 +43,9 @@ public record TopicEndpoint(String address, boolean tls, Optional<String> ca) {
   private String forLibrdkafka(TopicUsers.Credentials credentials) {
     // Before version 2, librdkafka does not check the server's name by default.
     return """
-  sasl.username=%s
-  sasl.password=%s
-  """
+    sasl.username=%s
+    sasl.password=%s
+    """
             .formatted(credentials.user().login(), credentials.password())
         + (tls ? "ssl.endpoint.identification.algorithm=https\n" : "")
         + (ca.isPresent()
@@ -55,18 +55,17 @@ public record TopicEndpoint(String address, boolean tls, Optional<String> ca) {
 
   private String forJava(TopicUsers.Credentials credentials) {
     return """
-  sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="%s" password="%s";
-  group.id=%sdefault
-  """
+    sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="%s" password="%s";
+    group.id=%sdefault
+    """
             .formatted(
                 credentials.user().login(),
                 credentials.password(),
                 credentials.user().groupPrefix())
-        + ca.map(
-                pem ->
-                    "ssl.truststore.type=PEM\nssl.truststore.certificates="
-                        + pem.replace("\n", "\\n")
-                        + "\n")
+        + ca.map(pem ->
+                "ssl.truststore.type=PEM\nssl.truststore.certificates="
+                    + pem.replace("\n", "\\n")
+                    + "\n")
             .orElse("");
   }
 }

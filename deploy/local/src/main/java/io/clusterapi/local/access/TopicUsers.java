@@ -78,12 +78,11 @@ public record TopicUsers(Admin admin, KafkaPrefix prefix) {
   /** The password is stored first and revoked last, so {@link #list} finds each owner of ACLs. */
   public Credentials create(String name, Set<TopicRole> roles) {
     Names.dnsLabel(name)
-        .ifPresent(
-            problem -> {
-              throw new Failure(
-                  "The name '%s' is not valid: %s.".formatted(name, problem),
-                  "Choose a name such as billing.");
-            });
+        .ifPresent(problem -> {
+          throw new Failure(
+              "The name '%s' is not valid: %s.".formatted(name, problem),
+              "Choose a name such as billing.");
+        });
     if (!named(name).isEmpty()) {
       throw new Failure(
           "The Kafka user %s already exists.".formatted(name),
@@ -112,14 +111,13 @@ public record TopicUsers(Admin admin, KafkaPrefix prefix) {
         .map(UserScramCredentialsDescription::name)
         .filter(LOGIN.asMatchPredicate())
         .sorted()
-        .map(
-            login ->
-                new TopicUser(
-                    login,
-                    Stream.of(TopicRole.values())
-                        .filter(role -> acls.contains(role.definingAcl(login, prefix)))
-                        .toList(),
-                    prefix))
+        .map(login ->
+            new TopicUser(
+                login,
+                Stream.of(TopicRole.values())
+                    .filter(role -> acls.contains(role.definingAcl(login, prefix)))
+                    .toList(),
+                prefix))
         .toList();
   }
 

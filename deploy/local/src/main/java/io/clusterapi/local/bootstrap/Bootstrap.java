@@ -410,9 +410,8 @@ public final class Bootstrap {
 
   private List<String> clustersLeft() {
     return temporary.list(CORE, "Cluster", "").items().stream()
-        .map(
-            cluster ->
-                cluster.at("/metadata/namespace").asText() + "/" + MachineGroup.nameOf(cluster))
+        .map(cluster ->
+            cluster.at("/metadata/namespace").asText() + "/" + MachineGroup.nameOf(cluster))
         .toList();
   }
 

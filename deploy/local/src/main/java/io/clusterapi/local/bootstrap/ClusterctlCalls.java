@@ -41,7 +41,8 @@ record ClusterctlCalls(Map<String, String> environment) {
     if (Clusterctl.run(terminal, arguments.toArray(String[]::new)) != 0) {
       throw new Failure(
           "clusterctl %s: %s"
-              .formatted(arguments.getFirst(), errors.toString().strip().replaceFirst("^error: ", "")),
+              .formatted(
+                  arguments.getFirst(), errors.toString().strip().replaceFirst("^error: ", "")),
           "");
     }
     errors.toString().lines().forEach(progress);

@@ -48,13 +48,12 @@ final class ContainerNodes {
     this.environment = environment;
     this.images = images.toAbsolutePath().normalize();
     // Pods do not inherit this process's variables, so these become settings.
-    environment.forEach(
-        (name, value) -> {
-          if (name.startsWith(VARIABLES)) {
-            String key = name.substring(VARIABLES.length()).toLowerCase(Locale.ROOT);
-            settings.put(KEYS + key.replace('_', '-'), value);
-          }
-        });
+    environment.forEach((name, value) -> {
+      if (name.startsWith(VARIABLES)) {
+        String key = name.substring(VARIABLES.length()).toLowerCase(Locale.ROOT);
+        settings.put(KEYS + key.replace('_', '-'), value);
+      }
+    });
     settings.putAll(fileSettings);
     String host = settings.computeIfAbsent(HOST, _ -> EngineHost.find(environment));
     if (!host.startsWith(UNIX)) {
@@ -112,13 +111,11 @@ final class ContainerNodes {
             .filter(name -> installed.contains("clusterapi/capi-" + name + ":" + version));
     Stream<String> standIns =
         ImageBuild.STAND_INS.stream()
-            .filter(
-                name ->
-                    installed.stream()
-                        .anyMatch(
-                            image ->
-                                image.startsWith(ImageBuild.STAND_IN_REPOSITORY + "/")
-                                    && image.contains("/" + name + ":")));
+            .filter(name ->
+                installed.stream()
+                    .anyMatch(image ->
+                        image.startsWith(ImageBuild.STAND_IN_REPOSITORY + "/")
+                            && image.contains("/" + name + ":")));
     return Stream.concat(programs, standIns).toList();
   }
 

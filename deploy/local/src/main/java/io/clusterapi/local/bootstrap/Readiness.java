@@ -34,11 +34,10 @@ final class Readiness {
     return api.list(LeftVersions.HELM_VERSION, "HelmChartProxy", namespace).items().stream()
         .filter(chart -> !StatusConditions.isTrue(chart, "Ready"))
         .findFirst()
-        .map(
-            chart ->
-                "HelmChartProxy %s: %s"
-                    .formatted(
-                        MachineGroup.nameOf(chart),
-                        chart.at("/status/conditions/0/message").asText("not ready")));
+        .map(chart ->
+            "HelmChartProxy %s: %s"
+                .formatted(
+                    MachineGroup.nameOf(chart),
+                    chart.at("/status/conditions/0/message").asText("not ready")));
   }
 }

@@ -46,11 +46,10 @@ record ScalingCheck(ClusterFollower cluster, Consumer<String> progress) {
   }
 
   void shrink(Intent intent) {
-    cluster.change(
-        objects ->
-            workers(objects, intent).machines().stream()
-                .filter(machine -> !intent.machines().contains(MachineGroup.nameOf(machine)))
-                .forEach(this::markForDeletion));
+    cluster.change(objects ->
+        workers(objects, intent).machines().stream()
+            .filter(machine -> !intent.machines().contains(MachineGroup.nameOf(machine)))
+            .forEach(this::markForDeletion));
     scale(intent, intent.replicas(), "removing it");
   }
 

@@ -49,11 +49,10 @@ final class StepView implements AutoCloseable {
   synchronized void detail(String text) {
     text.lines()
         .map(line -> "      " + line)
-        .forEach(
-            line -> {
-              details.add(line);
-              show(line);
-            });
+        .forEach(line -> {
+          details.add(line);
+          show(line);
+        });
   }
 
   synchronized void end() {

@@ -56,13 +56,12 @@ public final class ContainerEngine {
   private static JsonNode inspect(String host) {
     JsonNode info = describe(host);
     EngineInfo.findObstacle(info)
-        .ifPresent(
-            obstacle -> {
-              throw new Failure(
-                  "Real nodes cannot run on the container engine at %s: it %s."
-                      .formatted(host, obstacle),
-                  "Fix the engine's configuration, or set DOCKER_HOST to another engine.");
-            });
+        .ifPresent(obstacle -> {
+          throw new Failure(
+              "Real nodes cannot run on the container engine at %s: it %s."
+                  .formatted(host, obstacle),
+              "Fix the engine's configuration, or set DOCKER_HOST to another engine.");
+        });
     return info;
   }
 

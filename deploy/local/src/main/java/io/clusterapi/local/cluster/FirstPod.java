@@ -70,12 +70,11 @@ public final class FirstPod {
         .filter(metadata -> metadata.path("annotations").path(DEFAULT_CLASS).asBoolean())
         .map(metadata -> metadata.path("name").asText())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "The cluster is ready, but it has no default storage class.",
-                    "Use a node image that has /kind/manifests/default-storage.yaml, or"
-                        + " apply a StorageClass."));
+        .orElseThrow(() ->
+            new Failure(
+                "The cluster is ready, but it has no default storage class.",
+                "Use a node image that has /kind/manifests/default-storage.yaml, or"
+                    + " apply a StorageClass."));
   }
 
   private static String manifest() {

@@ -40,16 +40,14 @@ public final class ReachableKubeconfig {
     String host = server.group(2);
     return address
         .apply(host)
-        .map(
-            found ->
-                new StringBuilder(kubeconfig)
-                    .replace(
-                        server.start(),
-                        server.end(),
-                        "%sserver: https://%s:%s%n%stls-server-name: %s"
-                            .formatted(
-                                server.group(1), found, server.group(3), server.group(1), host))
-                    .toString())
+        .map(found ->
+            new StringBuilder(kubeconfig)
+                .replace(
+                    server.start(),
+                    server.end(),
+                    "%sserver: https://%s:%s%n%stls-server-name: %s"
+                        .formatted(server.group(1), found, server.group(3), server.group(1), host))
+                .toString())
         .orElse(kubeconfig);
   }
 

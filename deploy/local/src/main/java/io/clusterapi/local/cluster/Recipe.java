@@ -93,12 +93,11 @@ public record Recipe(
     Bundle bundle = bundle(flavor, chosen);
     bundle.objects().stream()
         .flatMap(object -> object.findValues("nodeRegistration").stream())
-        .forEach(
-            node ->
-                node.withArrayProperty("kubeletExtraArgs")
-                    .addObject()
-                    .put("name", "node-labels")
-                    .put("value", "simulator.clusterapi.io/strict=true"));
+        .forEach(node ->
+            node.withArrayProperty("kubeletExtraArgs")
+                .addObject()
+                .put("name", "node-labels")
+                .put("value", "simulator.clusterapi.io/strict=true"));
     return bundle;
   }
 

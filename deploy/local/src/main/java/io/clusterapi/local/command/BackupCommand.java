@@ -43,11 +43,10 @@ final class BackupCommand implements Runnable {
   public void run() {
     Installation installation =
         capi.installation()
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "This command works only on a server that was set up with capi install.",
-                        "For another management plane, use clusterctl backup."));
+            .orElseThrow(() ->
+                new Failure(
+                    "This command works only on a server that was set up with capi install.",
+                    "For another management plane, use clusterctl backup."));
     installation.requireRoot();
     String scheduled =
         installation.options().serviceSettings().getOrDefault("capi.backup.passphrase-file", "");

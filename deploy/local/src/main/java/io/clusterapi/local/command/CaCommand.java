@@ -35,13 +35,12 @@ final class CaCommand implements Runnable {
         topics ? new BrokerAccess(options).endpoint().ca() : new GatewayAccess(options).clientCa();
     capi.terminal()
         .data(
-            ca.orElseThrow(
-                    () ->
-                        new Failure(
-                            "No CA file is configured for the gateway's certificate, so clients verify that"
-                                + " certificate with their own trust store.",
-                            "If a private CA signed the certificate, set %s to that CA's certificate file."
-                                .formatted(AccessSettings.CA_FILE)))
+            ca.orElseThrow(() ->
+                    new Failure(
+                        "No CA file is configured for the gateway's certificate, so clients verify that"
+                            + " certificate with their own trust store.",
+                        "If a private CA signed the certificate, set %s to that CA's certificate file."
+                            .formatted(AccessSettings.CA_FILE)))
                 .strip());
   }
 }

@@ -196,9 +196,8 @@ final class InstallCommand implements Callable<Integer> {
     plan.options()
         .access()
         .externalUrl()
-        .ifPresent(
-            url ->
-                terminal.line("DNS             Point %s at this server".formatted(url.getHost())));
+        .ifPresent(url ->
+            terminal.line("DNS             Point %s at this server".formatted(url.getHost())));
     if (exitCode != 0) {
       terminal.line("Held clusters   sudo clusterctl restore --status");
     }
@@ -297,18 +296,17 @@ final class InstallCommand implements Callable<Integer> {
     if (!providers.isEmpty()) {
       all.put(InstallPlanner.PROVIDERS, String.join(",", UpCommand.expand(providers)));
     }
-    settings.forEach(
-        (key, value) -> {
-          if (SettingCatalog.is(key, SettingType.Kind.SECRET)) {
-            throw new Failure(
-                "--set: %s is a secret, and other users of this server can read command lines."
-                    .formatted(key),
-                "Add the secret setting to /etc/capi/capi.properties instead of passing it with --set.");
-          }
-          if (all.put(key, value) != null) {
-            throw new Failure("--set and another flag both set %s.".formatted(key), "Remove one.");
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (SettingCatalog.is(key, SettingType.Kind.SECRET)) {
+        throw new Failure(
+            "--set: %s is a secret, and other users of this server can read command lines."
+                .formatted(key),
+            "Add the secret setting to /etc/capi/capi.properties instead of passing it with --set.");
+      }
+      if (all.put(key, value) != null) {
+        throw new Failure("--set and another flag both set %s.".formatted(key), "Remove one.");
+      }
+    });
     return all;
   }
 }

@@ -65,11 +65,10 @@ final class LogsCommand implements Callable<Integer> {
     Optional<Systemd> systemd = capi.installation().map(Installation::systemd);
     List<Component> present =
         chosen.stream()
-            .filter(
-                each ->
-                    systemd.isPresent()
-                        ? systemd.get().components().contains(each)
-                        : Files.exists(state.log(each)))
+            .filter(each ->
+                systemd.isPresent()
+                    ? systemd.get().components().contains(each)
+                    : Files.exists(state.log(each)))
             .toList();
     if (present.isEmpty() && systemd.isPresent()) {
       throw new Failure(
@@ -130,13 +129,12 @@ final class LogsCommand implements Callable<Integer> {
 
   private Component named() {
     return Component.named(service)
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "There is no service '%s'.".formatted(service),
-                    "Choose from: "
-                        + Component.values().stream()
-                            .map(Component::id)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new Failure(
+                "There is no service '%s'.".formatted(service),
+                "Choose from: "
+                    + Component.values().stream()
+                        .map(Component::id)
+                        .collect(Collectors.joining(", "))));
   }
 }

@@ -29,25 +29,24 @@ final class PrometheusCommand {
     String token =
         gateway
             .monitoringToken()
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "This management plane serves its metrics only on each service's own port, not through the gateway.",
-                        "Scrape those ports, or set %s.".formatted(AccessSettings.URL)));
+            .orElseThrow(() ->
+                new Failure(
+                    "This management plane serves its metrics only on each service's own port, not through the gateway.",
+                    "Scrape those ports, or set %s.".formatted(AccessSettings.URL)));
     capi.terminal()
         .data(
             """
-  rule_files: [capi-rules.yml]
-  scrape_configs:
-  - job_name: capi
-    scheme: https
-    authorization: {type: Bearer, credentials: %2$s}
-    tls_config: {%3$s}
-    http_sd_configs:
-    - url: %1$s/q/targets
-      authorization: {type: Bearer, credentials: %2$s}
-      tls_config: {%3$s}
-  """
+            rule_files: [capi-rules.yml]
+            scrape_configs:
+            - job_name: capi
+              scheme: https
+              authorization: {type: Bearer, credentials: %2$s}
+              tls_config: {%3$s}
+              http_sd_configs:
+              - url: %1$s/q/targets
+                authorization: {type: Bearer, credentials: %2$s}
+                tls_config: {%3$s}
+            """
                 .formatted(
                     gateway.url(),
                     TextNode.valueOf(token),

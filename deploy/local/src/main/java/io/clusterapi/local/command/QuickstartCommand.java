@@ -231,9 +231,8 @@ final class QuickstartCommand implements Callable<Integer> {
     if (stored.isPresent()) {
       return stored
           .filter(cluster -> !cluster.at("/metadata/labels").has(CompleteFlavor.LABEL))
-          .map(
-              _ ->
-                  "No add-ons are installed, because the cluster already exists and was created without them.");
+          .map(_ ->
+              "No add-ons are installed, because the cluster already exists and was created without them.");
     }
     List<String> missing = simulated() ? List.of() : recipe().findMissingAddonValues(chosen());
     if (!missing.isEmpty()) {
@@ -283,13 +282,12 @@ final class QuickstartCommand implements Callable<Integer> {
     capi.terminal().line("Starting a web server, and calling it from another Pod.");
     String answer =
         pod.startAndCall(recipe.workers() > 0, Duration.ofSeconds(timeout))
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "The Nodes are ready, but Service hello has not answered for %d s."
-                            .formatted(timeout),
-                        "See which Pod is not running: %s get pods -A"
-                            .formatted(capi.kubectl(kubeconfig))));
+            .orElseThrow(() ->
+                new Failure(
+                    "The Nodes are ready, but Service hello has not answered for %d s."
+                        .formatted(timeout),
+                    "See which Pod is not running: %s get pods -A"
+                        .formatted(capi.kubectl(kubeconfig))));
     capi.terminal().line("http://hello    " + answer);
     capi.terminal().line("Storage class   " + pod.defaultStorageClass());
   }

@@ -75,11 +75,10 @@ final class RunCommand implements Callable<Integer> {
     Component component =
         Component.named(name)
             .filter(options.components()::contains)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "The installation has no component '%s'.".formatted(name),
-                        "Choose from " + options.components() + "."));
+            .orElseThrow(() ->
+                new Failure(
+                    "The installation has no component '%s'.".formatted(name),
+                    "Choose from " + options.components() + "."));
     if (new StackRecords(options.state()).running().containsKey(component)) {
       throw new Failure(
           name + " is already running.",

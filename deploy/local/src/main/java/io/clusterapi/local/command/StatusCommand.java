@@ -50,10 +50,9 @@ final class StatusCommand implements Callable<Integer> {
     }
     boolean anyRuns =
         all.stream()
-            .anyMatch(
-                each ->
-                    each.condition() != ComponentStatus.Condition.STOPPED
-                        && each.condition() != ComponentStatus.Condition.ENDED);
+            .anyMatch(each ->
+                each.condition() != ComponentStatus.Condition.STOPPED
+                    && each.condition() != ComponentStatus.Condition.ENDED);
     if (!anyRuns) {
       capi.terminal()
           .line(

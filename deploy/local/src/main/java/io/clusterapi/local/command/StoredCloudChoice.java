@@ -95,13 +95,12 @@ final class StoredCloudChoice {
         Text.some(owners.stream().map(CloudOwner::cluster).distinct().sorted().toList());
     CloudChoice actual =
         (stored.isPresent() ? stored : infer(owners, last, asked))
-            .orElseThrow(
-                () ->
-                    Text.failure(
-                        "The state directory does not record whether these clusters are real or simulated: "
-                            + clusters
-                            + ".",
-                        "Add --cloud real or --cloud sim. Later commands remember your choice."));
+            .orElseThrow(() ->
+                Text.failure(
+                    "The state directory does not record whether these clusters are real or simulated: "
+                        + clusters
+                        + ".",
+                    "Add --cloud real or --cloud sim. Later commands remember your choice."));
     if (wanted.isPresent() && wanted.get() != actual) {
       throw Text.failure(
           "The state directory has clusters in %s clouds: %s."

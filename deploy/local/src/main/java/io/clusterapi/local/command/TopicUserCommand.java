@@ -60,11 +60,10 @@ final class TopicUserCommand {
       description = "Deletes a user. Its open connections lose their access too.",
       mixinStandardHelpOptions = true)
   void revoke(@Parameters(paramLabel = "NAME", description = "The user's name.") String name) {
-    print(
-        users -> {
-          users.revoke(name);
-          return "The Kafka user %s is revoked.".formatted(name);
-        });
+    print(users -> {
+      users.revoke(name);
+      return "The Kafka user %s is revoked.".formatted(name);
+    });
   }
 
   private static String table(List<TopicUsers.TopicUser> users) {
@@ -73,14 +72,13 @@ final class TopicUserCommand {
     return Stream.concat(
             Stream.of(row.formatted("NAME", "LOGIN", "ROLES")),
             users.stream()
-                .map(
-                    user ->
-                        row.formatted(
-                            user.name(),
-                            user.login(),
-                            user.roles().stream()
-                                .map(TopicRole::name)
-                                .collect(Collectors.joining(",")))))
+                .map(user ->
+                    row.formatted(
+                        user.name(),
+                        user.login(),
+                        user.roles().stream()
+                            .map(TopicRole::name)
+                            .collect(Collectors.joining(",")))))
         .collect(Collectors.joining("\n"));
   }
 

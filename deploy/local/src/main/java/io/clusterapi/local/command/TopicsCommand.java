@@ -100,10 +100,9 @@ final class TopicsCommand implements Runnable {
 
   private static void check(String key, String value) {
     SettingCatalog.findProblem(key, value)
-        .ifPresent(
-            problem -> {
-              throw new Failure("--set: " + problem, "");
-            });
+        .ifPresent(problem -> {
+          throw new Failure("--set: " + problem, "");
+        });
   }
 
   private List<String> providers(Options options) {
@@ -142,27 +141,25 @@ final class TopicsCommand implements Runnable {
   private static String table(KafkaRequirements needed, Optional<String> principal) {
     Stream<List<String>> topics =
         needed.topics().stream()
-            .map(
-                topic ->
-                    List.of(
-                        topic.name(),
-                        Integer.toString(topic.numPartitions()),
-                        topic.replicationFactor() < 0
-                            ? "default"
-                            : Short.toString(topic.replicationFactor()),
-                        new TreeMap<>(topic.configs())
-                            .entrySet().stream()
-                                .map(Object::toString)
-                                .collect(Collectors.joining(","))));
+            .map(topic ->
+                List.of(
+                    topic.name(),
+                    Integer.toString(topic.numPartitions()),
+                    topic.replicationFactor() < 0
+                        ? "default"
+                        : Short.toString(topic.replicationFactor()),
+                    new TreeMap<>(topic.configs())
+                        .entrySet().stream()
+                            .map(Object::toString)
+                            .collect(Collectors.joining(","))));
     Stream<List<String>> acls =
         needed.acls().stream()
-            .map(
-                acl ->
-                    List.of(
-                        acl.resourceType(),
-                        acl.patternType(),
-                        acl.name(),
-                        String.join(",", acl.operations())));
+            .map(acl ->
+                List.of(
+                    acl.resourceType(),
+                    acl.patternType(),
+                    acl.name(),
+                    String.join(",", acl.operations())));
     return "Create these %d topics:\n%s\n\nAllow %s these operations:\n%s"
         .formatted(
             needed.topics().size(),
@@ -174,13 +171,12 @@ final class TopicsCommand implements Runnable {
   private static String align(List<String> headers, Stream<List<String>> rows) {
     Column[] columns =
         headers.stream()
-            .map(
-                header ->
-                    new Column()
-                        .header(header)
-                        .headerAlign(HorizontalAlign.LEFT)
-                        .dataAlign(HorizontalAlign.LEFT)
-                        .maxWidth(Integer.MAX_VALUE))
+            .map(header ->
+                new Column()
+                    .header(header)
+                    .headerAlign(HorizontalAlign.LEFT)
+                    .dataAlign(HorizontalAlign.LEFT)
+                    .maxWidth(Integer.MAX_VALUE))
             .toArray(Column[]::new);
     return AsciiTable.getTable(
             AsciiTable.NO_BORDERS, columns, rows.map(List::toArray).toArray(Object[][]::new))

@@ -72,10 +72,9 @@ final class TreeView {
 
   /** Prints the tree with all conditions, for a cluster that did not become ready. */
   void showAll(Optional<ClusterObjects> objects) {
-    objects.ifPresent(
-        found ->
-            ClusterTree.render(found, options().withShowConditions("all!"), Instant.now())
-                .forEach(terminal::line));
+    objects.ifPresent(found ->
+        ClusterTree.render(found, options().withShowConditions("all!"), Instant.now())
+            .forEach(terminal::line));
   }
 
   private List<String> tree(ClusterObjects objects) {

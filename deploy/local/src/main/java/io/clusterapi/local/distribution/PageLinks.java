@@ -18,17 +18,14 @@ final class PageLinks {
    */
   static String keepWithin(Path page, String text, List<String> shipped) {
     return LINK.matcher(text)
-        .replaceAll(
-            link -> {
-              Path target = page.resolveSibling(link.group(2)).normalize();
-              boolean there =
-                  shipped.stream()
-                      .map(Path::of)
-                      .anyMatch(path -> target.startsWith(path) || path.startsWith(target));
-              return Matcher.quoteReplacement(
-                  there
-                      ? link.group()
-                      : "%s (`%s` in the sources)".formatted(link.group(1), target));
-            });
+        .replaceAll(link -> {
+          Path target = page.resolveSibling(link.group(2)).normalize();
+          boolean there =
+              shipped.stream()
+                  .map(Path::of)
+                  .anyMatch(path -> target.startsWith(path) || path.startsWith(target));
+          return Matcher.quoteReplacement(
+              there ? link.group() : "%s (`%s` in the sources)".formatted(link.group(1), target));
+        });
   }
 }

@@ -92,10 +92,9 @@ public final class EventReader {
                 Topics.named(record.topic()),
                 key,
                 record.value() == null ? null : codec.decode(record.value()))
-            .ifPresent(
-                what ->
-                    listener.accept(
-                        new Happening(Instant.ofEpochMilli(record.timestamp()), key, what)));
+            .ifPresent(what ->
+                listener.accept(
+                    new Happening(Instant.ofEpochMilli(record.timestamp()), key, what)));
       }
     } catch (IllegalArgumentException | UnreadableEvent _) {
       // Services put such a record among the dead letters, where ./capi dlq shows it with the

@@ -88,23 +88,20 @@ final class MachineFiles {
     LIBRARY
         .matcher(listed)
         .results()
-        .forEach(
-            found ->
-                isSearchedFor.put(
-                    Path.of(found.group(1)).normalize(), found.group().startsWith("=>")));
+        .forEach(found ->
+            isSearchedFor.put(Path.of(found.group(1)).normalize(), found.group().startsWith("=>")));
     Optional<Path> libc =
         isSearchedFor.keySet().stream().filter(file -> file.endsWith("libc.so.6")).findFirst();
     Map<String, Path> placed = new TreeMap<>();
-    isSearchedFor.forEach(
-        (library, searched) -> {
-          if (chosen.test(library)) {
-            Path target =
-                searched && libc.isPresent()
-                    ? libc.get().resolveSibling(library.getFileName())
-                    : library;
-            placed.put(target.toString(), library);
-          }
-        });
+    isSearchedFor.forEach((library, searched) -> {
+      if (chosen.test(library)) {
+        Path target =
+            searched && libc.isPresent()
+                ? libc.get().resolveSibling(library.getFileName())
+                : library;
+        placed.put(target.toString(), library);
+      }
+    });
     return placed;
   }
 
@@ -123,12 +120,11 @@ final class MachineFiles {
 
   FileEntriesLayer.Builder toLayer(String name) {
     FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(name);
-    files.forEach(
-        (target, source) ->
-            layer.addEntry(
-                source,
-                AbsoluteUnixPath.get(target),
-                FilePermissions.fromOctalString(Files.isExecutable(source) ? "755" : "644")));
+    files.forEach((target, source) ->
+        layer.addEntry(
+            source,
+            AbsoluteUnixPath.get(target),
+            FilePermissions.fromOctalString(Files.isExecutable(source) ? "755" : "644")));
     return layer;
   }
 }

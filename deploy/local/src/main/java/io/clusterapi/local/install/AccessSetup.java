@@ -49,10 +49,8 @@ public final class AccessSetup implements InstallStep {
     GatewayAccess gateway = new GatewayAccess(plan.options());
     gateway
         .restorePort()
-        .ifPresent(
-            port ->
-                preflight.requirePort(
-                    port, Component.CONTROL_PLANE.id(), GatewayAccess.RESTORE_PORT));
+        .ifPresent(port ->
+            preflight.requirePort(port, Component.CONTROL_PLANE.id(), GatewayAccess.RESTORE_PORT));
     List<Path> files =
         Stream.of(CertificateFiles.CERTIFICATE, CertificateFiles.KEY)
             .flatMap(key -> plan.setting(key).stream())

@@ -27,10 +27,9 @@ public final class BackupSetup implements InstallStep {
     if (ofBucket.isPresent()) {
       BUCKET_NEEDS.stream()
           .filter(key -> plan.setting(key).isEmpty())
-          .forEach(
-              key ->
-                  preflight.problem(
-                      "%s also needs %s. Add the missing setting.".formatted(ofBucket.get(), key)));
+          .forEach(key ->
+              preflight.problem(
+                  "%s also needs %s. Add the missing setting.".formatted(ofBucket.get(), key)));
       if (plan.setting(BUCKET).isPresent() && plan.setting(DIRECTORY).isPresent()) {
         preflight.problem(
             "%s and %s are both set, but backups can have only one destination. Remove one of the settings."
@@ -41,24 +40,21 @@ public final class BackupSetup implements InstallStep {
           "Scheduled backups are disabled, because the setting %s has no value."
               .formatted(DIRECTORY));
       findKey(plan, "capi.backup.")
-          .ifPresent(
-              key ->
-                  preflight.problem(
-                      "%s is set, but backups are disabled. Remove that setting, or enable backups by setting %s."
-                          .formatted(key, DIRECTORY)));
+          .ifPresent(key ->
+              preflight.problem(
+                  "%s is set, but backups are disabled. Remove that setting, or enable backups by setting %s."
+                      .formatted(key, DIRECTORY)));
     }
     plan.setting(PASSPHRASE)
         .map(Path::of)
         .filter(Files::isRegularFile)
-        .filter(
-            file ->
-                SettingsFile.read(file).text().lines().findFirst().orElse("").length()
-                    < ArchiveCipher.SHORTEST_PASSPHRASE)
-        .ifPresent(
-            file ->
-                preflight.problem(
-                    "%s is set to %s, whose first line is too short for a passphrase. Use at least %d characters."
-                        .formatted(PASSPHRASE, file, ArchiveCipher.SHORTEST_PASSPHRASE)));
+        .filter(file ->
+            SettingsFile.read(file).text().lines().findFirst().orElse("").length()
+                < ArchiveCipher.SHORTEST_PASSPHRASE)
+        .ifPresent(file ->
+            preflight.problem(
+                "%s is set to %s, whose first line is too short for a passphrase. Use at least %d characters."
+                    .formatted(PASSPHRASE, file, ArchiveCipher.SHORTEST_PASSPHRASE)));
   }
 
   @Override
@@ -75,13 +71,12 @@ public final class BackupSetup implements InstallStep {
   public List<String> nextSteps(InstallPlan plan) {
     return plan.setting(DIRECTORY)
         .or(() -> plan.setting(BUCKET).map(bucket -> "s3://" + bucket))
-        .map(
-            place ->
-                List.of(
-                    "Backups         " + place,
-                    ("                Copy %s to a safe place. Backups cannot be decrypted"
-                            + " without it.")
-                        .formatted(plan.setting(PASSPHRASE).orElseThrow())))
+        .map(place ->
+            List.of(
+                "Backups         " + place,
+                ("                Copy %s to a safe place. Backups cannot be decrypted"
+                        + " without it.")
+                    .formatted(plan.setting(PASSPHRASE).orElseThrow())))
         .orElse(List.of());
   }
 

@@ -38,10 +38,9 @@ public record EnvironmentFile(Map<String, String> variables) {
   /** The text for systemd. {@link #read} takes it too, if no value has a line break. */
   public String render() {
     return variables.entrySet().stream()
-        .map(
-            each ->
-                "%s=\"%s\"\n"
-                    .formatted(each.getKey(), each.getValue().replaceAll("[\"\\\\$`]", "\\\\$0")))
+        .map(each ->
+            "%s=\"%s\"\n"
+                .formatted(each.getKey(), each.getValue().replaceAll("[\"\\\\$`]", "\\\\$0")))
         .collect(Collectors.joining());
   }
 

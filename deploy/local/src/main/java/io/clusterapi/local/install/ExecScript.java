@@ -15,12 +15,11 @@ public final class ExecScript {
     List<String> lines = new ArrayList<>();
     process
         .environment()
-        .forEach(
-            (name, value) ->
-                lines.add(
-                    value.isEmpty()
-                        ? "unset " + ShellWord.of(name)
-                        : "export " + ShellWord.of(name + "=" + value)));
+        .forEach((name, value) ->
+            lines.add(
+                value.isEmpty()
+                    ? "unset " + ShellWord.of(name)
+                    : "export " + ShellWord.of(name + "=" + value)));
     if (process.folder() != null) {
       lines.add("cd " + ShellWord.of(process.folder()));
     }

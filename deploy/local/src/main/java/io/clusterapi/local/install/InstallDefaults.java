@@ -29,10 +29,8 @@ final class InstallDefaults {
     if (!bucket) {
       settings.put("capi.backup.directory", layout.backups().toString());
     }
-    chosen.forEach(
-        (key, value) ->
-            settings.put(
-                key, SettingCatalog.is(key, SettingType.Kind.SECRET) ? value : value.strip()));
+    chosen.forEach((key, value) ->
+        settings.put(key, SettingCatalog.is(key, SettingType.Kind.SECRET) ? value : value.strip()));
     if (bucket || !settings.get("capi.backup.directory").isEmpty()) {
       settings.putIfAbsent("capi.backup.passphrase-file", layout.backupPassphrase().toString());
     }

@@ -119,10 +119,9 @@ public record Installation(InstallLayout layout, Host host) {
     }
     return UnitFiles.writableDirectories(options()).entrySet().stream()
         .filter(each -> !canServiceUserWrite(each.getValue()))
-        .map(
-            each ->
-                "The user capi cannot write to %s (%s). Check its mount and its owner."
-                    .formatted(each.getValue(), each.getKey()))
+        .map(each ->
+            "The user capi cannot write to %s (%s). Check its mount and its owner."
+                .formatted(each.getValue(), each.getKey()))
         .toList();
   }
 

@@ -38,10 +38,9 @@ public record Installer(Installation installation, List<InstallStep> steps, Cons
     }
     lines.add(
         plan.takeover()
-            .map(
-                each ->
-                    "Copy the state directory %s to %s, and disable the original so that capi up can no longer use it."
-                        .formatted(each.source().root(), layout.state().root()))
+            .map(each ->
+                "Copy the state directory %s to %s, and disable the original so that capi up can no longer use it."
+                    .formatted(each.source().root(), layout.state().root()))
             .orElse("Keep the data in %s.".formatted(layout.state().root())));
     describeChanges(
             layout.settings(),

@@ -25,21 +25,18 @@ public final class JavaCheck implements InstallStep {
     }
     Path own = installation.javaHome();
     findProblem(installation, own)
-        .ifPresent(
-            problem ->
-                preflight.problem(
-                    problem
-                        + " Install Java 25 or newer in /usr/lib/jvm, where every user can read it,"
-                        + " and run the command with sudo JAVA_HOME=DIRECTORY."));
+        .ifPresent(problem ->
+            preflight.problem(
+                problem
+                    + " Install Java 25 or newer in /usr/lib/jvm, where every user can read it,"
+                    + " and run the command with sudo JAVA_HOME=DIRECTORY."));
     findOverrides(plan)
-        .forEach(
-            (file, home) ->
-                findProblem(installation, home)
-                    .ifPresent(
-                        problem ->
-                            preflight.problem(
-                                "%s Remove JAVA_HOME from %s, so that they use %s."
-                                    .formatted(problem, file, own))));
+        .forEach((file, home) ->
+            findProblem(installation, home)
+                .ifPresent(problem ->
+                    preflight.problem(
+                        "%s Remove JAVA_HOME from %s, so that they use %s."
+                            .formatted(problem, file, own))));
   }
 
   /** The operator's files that replace the units' JAVA_HOME, each with its value. */
@@ -65,10 +62,9 @@ public final class JavaCheck implements InstallStep {
     return installation
         .systemd()
         .runOnce("java-check-" + UUID.randomUUID(), UnitFiles.renderJavaCheck(user, home))
-        .map(
-            cause ->
-                ("The services cannot run Java 25 from %s. They run as the user capi, and cannot"
-                        + " see /home, /root or /tmp. systemd reports: %s")
-                    .formatted(home, cause));
+        .map(cause ->
+            ("The services cannot run Java 25 from %s. They run as the user capi, and cannot"
+                    + " see /home, /root or /tmp. systemd reports: %s")
+                .formatted(home, cause));
   }
 }

@@ -83,11 +83,9 @@ public final class Preflight {
                   port,
                   server,
                   holder
-                      .map(
-                          process ->
-                              "process %d (%s)"
-                                  .formatted(
-                                      process.pid(), process.info().command().orElse("unknown")))
+                      .map(process ->
+                          "process %d (%s)"
+                              .formatted(process.pid(), process.info().command().orElse("unknown")))
                       .orElse("another program"),
                   setting));
     }
@@ -202,11 +200,10 @@ public final class Preflight {
             .map(installation.layout().root()::resolve)
             .filter(each -> path.startsWith(each) || SystemFiles.resolve(path).startsWith(each))
             .findFirst();
-    hidden.ifPresent(
-        parent ->
-            problem(
-                "%s refers to %s, but the services cannot access %s. Use another location, such as /etc/capi or /srv."
-                    .formatted(setting, path, parent)));
+    hidden.ifPresent(parent ->
+        problem(
+            "%s refers to %s, but the services cannot access %s. Use another location, such as /etc/capi or /srv."
+                .formatted(setting, path, parent)));
     return hidden.isEmpty();
   }
 

@@ -44,12 +44,11 @@ public final class SettingChecks implements InstallStep {
   public void check(InstallPlan plan, Preflight preflight) {
     plan.settings()
         .values()
-        .forEach(
-            (key, value) -> {
-              if (!value.isBlank()) {
-                checkSetting(key, value.strip(), plan, preflight);
-              }
-            });
+        .forEach((key, value) -> {
+          if (!value.isBlank()) {
+            checkSetting(key, value.strip(), plan, preflight);
+          }
+        });
     UnitFiles.writableDirectories(plan.options())
         .forEach((key, path) -> preflight.requireWritable(key, path, mayBeShared(plan, path)));
     if (plan.options().replicas() > 1) {
@@ -96,24 +95,22 @@ public final class SettingChecks implements InstallStep {
   private static void checkEnvironment(InstallPlan plan, Preflight preflight) {
     Path file = plan.layout().environment();
     Map<String, String> variables = plan.environment().variables();
-    variables.forEach(
-        (name, value) -> {
-          if (name.startsWith("CAPI_")) {
-            preflight.problem(
-                "%s sets %s. Move that setting to %s."
-                    .formatted(file, name, plan.layout().settings()));
-          } else if (value.chars().anyMatch(Character::isISOControl)) {
-            preflight.problem(
-                "The value of %s in %s has a line break or another control character. Remove that character."
-                    .formatted(name, file));
-          } else if (name.startsWith("MP_MESSAGING_INCOMING_")) {
-            SettingCatalog.findProblem(name.toLowerCase(Locale.ROOT).replace('_', '.'), value)
-                .ifPresent(
-                    problem -> preflight.problem("%s sets %s. %s".formatted(file, name, problem)));
-          } else if (name.endsWith("_FILE") && !value.isEmpty()) {
-            preflight.requireReadable(name, Path.of(value));
-          }
-        });
+    variables.forEach((name, value) -> {
+      if (name.startsWith("CAPI_")) {
+        preflight.problem(
+            "%s sets %s. Move that setting to %s.".formatted(file, name, plan.layout().settings()));
+      } else if (value.chars().anyMatch(Character::isISOControl)) {
+        preflight.problem(
+            "The value of %s in %s has a line break or another control character. Remove that character."
+                .formatted(name, file));
+      } else if (name.startsWith("MP_MESSAGING_INCOMING_")) {
+        SettingCatalog.findProblem(name.toLowerCase(Locale.ROOT).replace('_', '.'), value)
+            .ifPresent(
+                problem -> preflight.problem("%s sets %s. %s".formatted(file, name, problem)));
+      } else if (name.endsWith("_FILE") && !value.isEmpty()) {
+        preflight.requireReadable(name, Path.of(value));
+      }
+    });
     boolean real = !plan.options().isOnlySimulated();
     for (String name : new TreeSet<>(plan.installation().host().environment().keySet())) {
       boolean setting = name.startsWith("CAPI_");

@@ -61,14 +61,13 @@ public record StartMonitor(Installation installation, Consumer<String> out) {
       List<String> troubles =
           StackStatus.of(options.state()).stream()
               .filter(ComponentStatus::isTrouble)
-              .map(
-                  each ->
-                      "%s: %s. %s"
-                          .formatted(
-                              each.component(),
-                              each.condition().words(),
-                              String.join(" ", each.troubles()))
-                          .strip())
+              .map(each ->
+                  "%s: %s. %s"
+                      .formatted(
+                          each.component(),
+                          each.condition().words(),
+                          String.join(" ", each.troubles()))
+                      .strip())
               .toList();
       if (troubles.isEmpty() || Instant.now().isAfter(deadline)) {
         return troubles;

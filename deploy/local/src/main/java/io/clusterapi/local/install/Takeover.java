@@ -145,10 +145,9 @@ public record Takeover(Installation installation, StateFolder source, SettingsFi
     // A link would let the copy share files with the original, or lead out of the sandbox.
     onEntries("find", "-type", "l", "-print", "-quit")
         .lines()
-        .forEach(
-            link ->
-                preflight.problem(
-                    "--from: %s is a symbolic link. Replace it with its content.".formatted(link)));
+        .forEach(link ->
+            preflight.problem(
+                "--from: %s is a symbolic link. Replace it with its content.".formatted(link)));
   }
 
   private void requireStopped() {

@@ -58,13 +58,13 @@ record UnitFiles(InstallLayout layout, Options options, Path javaHome) {
         Systemd.TARGET,
         HEADER
             + """
-        [Unit]
-        Description=Cluster API on Kafka
-        Wants=%s
+            [Unit]
+            Description=Cluster API on Kafka
+            Wants=%s
 
-        [Install]
-        WantedBy=multi-user.target
-        """
+            [Install]
+            WantedBy=multi-user.target
+            """
                 .formatted(String.join(" ", units.keySet())));
     return units;
   }
@@ -72,17 +72,17 @@ record UnitFiles(InstallLayout layout, Options options, Path javaHome) {
   /** A unit that starts a Java in the services' sandbox. One before 25 rejects the option. */
   static String renderJavaCheck(String user, Path javaHome) {
     return """
-        [Unit]
-        Description=Check of Java
-        CollectMode=inactive-or-failed
+    [Unit]
+    Description=Check of Java
+    CollectMode=inactive-or-failed
 
-        [Service]
-        Type=oneshot
-        TimeoutStartSec=120
-        User=%s
-        CapabilityBoundingSet=
-        ExecStart=%s %s -version
-        """
+    [Service]
+    Type=oneshot
+    TimeoutStartSec=120
+    User=%s
+    CapabilityBoundingSet=
+    ExecStart=%s %s -version
+    """
             .formatted(
                 user, quote(javaHome.resolve("bin/java").toString()), JavaCommand.COMPACT_HEADERS)
         + SANDBOX;
@@ -125,12 +125,11 @@ record UnitFiles(InstallLayout layout, Options options, Path javaHome) {
     lines.add("ReadWritePaths=" + layout.state().root());
     // With the hyphen, a lost mount fails the backups and not the service.
     writableDirectories(options)
-        .forEach(
-            (key, path) -> {
-              if (writes(component, key)) {
-                lines.add("ReadWritePaths=" + quote("-" + path));
-              }
-            });
+        .forEach((key, path) -> {
+          if (writes(component, key)) {
+            lines.add("ReadWritePaths=" + quote("-" + path));
+          }
+        });
     String capabilities = options.ports().get(component) < 1024 ? "CAP_NET_BIND_SERVICE" : "";
     lines.add("CapabilityBoundingSet=" + capabilities);
     lines.add("AmbientCapabilities=" + capabilities);
@@ -142,12 +141,11 @@ record UnitFiles(InstallLayout layout, Options options, Path javaHome) {
     Map<String, String> settings = new TreeMap<>(options.serviceSettings());
     settings.putAll(options.simulatorSettings());
     Map<String, Path> directories = new TreeMap<>();
-    settings.forEach(
-        (key, value) -> {
-          if (SettingCatalog.is(key, SettingType.Kind.DIRECTORY) && !value.isBlank()) {
-            directories.put(key, Path.of(value).normalize());
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (SettingCatalog.is(key, SettingType.Kind.DIRECTORY) && !value.isBlank()) {
+        directories.put(key, Path.of(value).normalize());
+      }
+    });
     directories.values().removeIf(path -> path.startsWith(options.state().root()));
     return directories;
   }

@@ -34,19 +34,17 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
   public void check(InstallPlan plan, Preflight preflight) {
     plan.settings().values().keySet().stream()
         .filter(key -> key.startsWith("capi.internal.tls."))
-        .forEach(
-            key ->
-                preflight.problem(
-                    "The setting "
-                        + key
-                        + " does not work on an installation, because capi install issues these certificates."
-                        + " Remove the setting."));
+        .forEach(key ->
+            preflight.problem(
+                "The setting "
+                    + key
+                    + " does not work on an installation, because capi install issues these certificates."
+                    + " Remove the setting."));
     plan.setting(ADDRESS)
-        .ifPresent(
-            address -> {
-              checkAddress(address, preflight);
-              checkSettings(plan, preflight);
-            });
+        .ifPresent(address -> {
+          checkAddress(address, preflight);
+          checkSettings(plan, preflight);
+        });
     // The connection was checked before, and its problem needs no second message.
     if (new ExternalServers(plan.options()).hasPostgres()
         && plan.takeover().isEmpty()
@@ -96,13 +94,12 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
     }
     for (String key : List.of("capi.backup.directory", "capi.snapshots.folder")) {
       plan.setting(key)
-          .ifPresent(
-              directory ->
-                  preflight.warning(
-                      ("The files in %s (%s) would be spread across servers, because each is written by"
-                              + " whichever server is the leader at the time."
-                              + " Mount the same network file system at that path on all servers, or use S3.")
-                          .formatted(directory, key)));
+          .ifPresent(directory ->
+              preflight.warning(
+                  ("The files in %s (%s) would be spread across servers, because each is written by"
+                          + " whichever server is the leader at the time."
+                          + " Mount the same network file system at that path on all servers, or use S3.")
+                      .formatted(directory, key)));
     }
   }
 
@@ -133,7 +130,8 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
       return;
     }
     String names = Text.some(others.stream().map(Member::address).toList());
-    if (self.address().isEmpty() || self.differences(others.getFirst()).contains(SharedKeys.IDENTITY)) {
+    if (self.address().isEmpty()
+        || self.differences(others.getFirst()).contains(SharedKeys.IDENTITY)) {
       preflight.problem(
           ("The servers %s already use this database, but this server does not have %s."
                   + " Add this server with capi server join, or remove those servers with capi server remove.")
@@ -157,13 +155,12 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
       if (joins && table.hasRunningServices()) {
         probe
             .findProblem(other)
-            .ifPresent(
-                why ->
-                    preflight.problem(
-                        ("This server cannot reach %s (%s). Open the ports %s between the"
-                                + " servers. If that server is lost, remove it with capi server"
-                                + " remove.")
-                            .formatted(other.address(), why, other.ports())));
+            .ifPresent(why ->
+                preflight.problem(
+                    ("This server cannot reach %s (%s). Open the ports %s between the"
+                            + " servers. If that server is lost, remove it with capi server"
+                            + " remove.")
+                        .formatted(other.address(), why, other.ports())));
       }
     }
   }
@@ -186,12 +183,11 @@ public record MemberSetup(InstallLayout layout) implements InstallStep {
   @Override
   public void configure(InstallPlan plan) {
     plan.setting(ADDRESS)
-        .ifPresent(
-            address -> {
-              try (ExternalDatabase database = new ExternalDatabase(plan.options())) {
-                new MemberTable(database).readmit(address);
-              }
-            });
+        .ifPresent(address -> {
+          try (ExternalDatabase database = new ExternalDatabase(plan.options())) {
+            new MemberTable(database).readmit(address);
+          }
+        });
   }
 
   @Override

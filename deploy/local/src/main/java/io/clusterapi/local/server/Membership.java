@@ -97,14 +97,13 @@ public record Membership(Installation installation, Consumer<String> out) {
           members.stream()
               .filter(each -> each.address().equals(address))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new Failure(
-                          "There is no server %s.".formatted(address),
-                          "The servers are: "
-                              + members.stream()
-                                  .map(Member::address)
-                                  .collect(Collectors.joining(", "))));
+              .orElseThrow(() ->
+                  new Failure(
+                      "There is no server %s.".formatted(address),
+                      "The servers are: "
+                          + members.stream()
+                              .map(Member::address)
+                              .collect(Collectors.joining(", "))));
       if (new MemberProbe(installation.layout().state()).isRunning(member)) {
         throw new Failure(
             "The server %s is still running.".formatted(address),

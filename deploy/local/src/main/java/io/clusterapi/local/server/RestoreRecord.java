@@ -31,13 +31,12 @@ public record RestoreRecord(Installation installation) {
               "When the drill is over, erase this server's data: " + ERASE));
     }
     return read(open(), FILE)
-        .map(
-            file ->
-                new Failure(
-                    "The restore of this server has not finished, so other hosts cannot reach its API.",
-                    ("Repeat: sudo capi install --restore %s --passphrase-file FILE\n"
-                            + "To start over, copy your backups elsewhere, and run: %s")
-                        .formatted(ShellWord.of(file), ERASE)));
+        .map(file ->
+            new Failure(
+                "The restore of this server has not finished, so other hosts cannot reach its API.",
+                ("Repeat: sudo capi install --restore %s --passphrase-file FILE\n"
+                        + "To start over, copy your backups elsewhere, and run: %s")
+                    .formatted(ShellWord.of(file), ERASE)));
   }
 
   boolean isOpenFor(BackupSummary backup) {

@@ -43,14 +43,13 @@ record RestoredConfiguration(InstallLayout layout, InstallationFiles backup, Con
   void unpack(UnpackedFiles files) {
     backup
         .contents()
-        .forEach(
-            (name, content) -> {
-              Path file = Path.of(name).normalize();
-              if (file.startsWith(layout.configuration()) && !file.startsWith(layout.applied())) {
-                noteIfDifferent(file, content);
-                files.create(file, content);
-              }
-            });
+        .forEach((name, content) -> {
+          Path file = Path.of(name).normalize();
+          if (file.startsWith(layout.configuration()) && !file.startsWith(layout.applied())) {
+            noteIfDifferent(file, content);
+            files.create(file, content);
+          }
+        });
     unpackSettings(files);
     unpackEnvironment(files);
   }
@@ -75,14 +74,13 @@ record RestoredConfiguration(InstallLayout layout, InstallationFiles backup, Con
     Map<String, String> added = new TreeMap<>();
     EnvironmentFile.parse(layout.environment(), text(layout.appliedEnvironment()))
         .variables()
-        .forEach(
-            (name, value) -> {
-              if (!own.containsKey(name)) {
-                added.put(name, relocate(name, value, files));
-              } else if (!own.get(name).equals(value)) {
-                noteKept(name);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!own.containsKey(name)) {
+            added.put(name, relocate(name, value, files));
+          } else if (!own.get(name).equals(value)) {
+            noteKept(name);
+          }
+        });
     if (!added.isEmpty()) {
       files.write(
           layout.environment(),

@@ -34,16 +34,15 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
     Map<String, String> texts = new TreeMap<>();
     new ServerFiles(installation)
         .listNamedInConfiguration()
-        .forEach(
-            path -> {
-              try {
-                texts.put(root.relativize(path).toString(), Files.readString(path));
-              } catch (IOException _) {
-                out.accept(
-                    "warning: %s is not readable as UTF-8 text. Copy it to the new server yourself."
-                        .formatted(path));
-              }
-            });
+        .forEach(path -> {
+          try {
+            texts.put(root.relativize(path).toString(), Files.readString(path));
+          } catch (IOException _) {
+            out.accept(
+                "warning: %s is not readable as UTF-8 text. Copy it to the new server yourself."
+                    .formatted(path));
+          }
+        });
     texts.put(
         root.relativize(layout.settings()).toString(),
         installation.appliedSettings().without(ServiceNetwork.ADDRESS).text());
@@ -62,12 +61,11 @@ public record ServerJoin(Installation installation, List<InstallStep> steps, Con
     InstallLayout layout = installation.layout();
     new SharedKeys(layout.state().root())
         .findDifferent(content.keys())
-        .ifPresent(
-            different -> {
-              throw new Failure(
-                  "This server's keys differ from those in the join file: %s.".formatted(different),
-                  "If this server's data is no longer needed, delete it: sudo capi uninstall --purge");
-            });
+        .ifPresent(different -> {
+          throw new Failure(
+              "This server's keys differ from those in the join file: %s.".formatted(different),
+              "If this server's data is no longer needed, delete it: sudo capi uninstall --purge");
+        });
     Map<Path, String> texts = new TreeMap<>();
     content
         .configuration()

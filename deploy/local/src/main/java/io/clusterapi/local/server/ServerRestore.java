@@ -113,11 +113,10 @@ public record ServerRestore(
   private void requireNewServer(RestoreRecord record, Map<String, String> keys) {
     record
         .findUnfinished()
-        .ifPresent(
-            other -> {
-              throw new Failure(
-                  "This server has an unfinished restore of a different backup.", other.next());
-            });
+        .ifPresent(other -> {
+          throw new Failure(
+              "This server has an unfinished restore of a different backup.", other.next());
+        });
     InstallLayout layout = installation.layout();
     if (installation.exists()
         || Files.exists(layout.state().data(Component.POSTGRES))

@@ -56,12 +56,11 @@ record SharedKeys(Path directory) {
   /** Never replaces a key, which may be the only one that opens the stored Secrets. */
   void copyMissingTo(StateFolder state) {
     read()
-        .forEach(
-            (name, text) -> {
-              if (Files.notExists(state.root().resolve(name))) {
-                StateFolder.writePrivately(state.root().resolve(name), text);
-              }
-            });
+        .forEach((name, text) -> {
+          if (Files.notExists(state.root().resolve(name))) {
+            StateFolder.writePrivately(state.root().resolve(name), text);
+          }
+        });
   }
 
   /** The first of these keys that exists here with another text. */

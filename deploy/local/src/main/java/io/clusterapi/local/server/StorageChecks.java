@@ -26,10 +26,9 @@ public final class StorageChecks implements InstallStep {
   public void check(InstallPlan plan, Preflight preflight) {
     List<String> references =
         plan.settings().values().entrySet().stream()
-            .filter(
-                each ->
-                    each.getKey().matches("(capi\\.postgres|(capi\\.)?kafka)\\..*")
-                        && each.getValue().contains("${"))
+            .filter(each ->
+                each.getKey().matches("(capi\\.postgres|(capi\\.)?kafka)\\..*")
+                    && each.getValue().contains("${"))
             .map(Map.Entry::getKey)
             .toList();
     if (!references.isEmpty()) {
@@ -46,12 +45,11 @@ public final class StorageChecks implements InstallStep {
     ExternalServers servers = new ExternalServers(options);
     ConnectionChecks connections = new ConnectionChecks(options, preflight::problem);
     AtomicBoolean emptyDatabase = new AtomicBoolean();
-    preflight.attempt(
-        () ->
-            emptyDatabase.set(
-                servers.hasPostgres()
-                    ? connections.checkPostgres() && checkExternal(plan, options, preflight)
-                    : checkEmbedded(plan, options.state(), preflight)));
+    preflight.attempt(() ->
+        emptyDatabase.set(
+            servers.hasPostgres()
+                ? connections.checkPostgres() && checkExternal(plan, options, preflight)
+                : checkEmbedded(plan, options.state(), preflight)));
     connections.findReplicationWarning().ifPresent(preflight::warning);
     Path embedded = options.state().data(Component.KAFKA);
     boolean records =

@@ -50,16 +50,14 @@ public final class SettingCatalog {
               key.matches(".*(password|secret|jaas\\.config|\\.key|headers)") ? "secret" : "text"));
     }
     return Optional.ofNullable(TYPES.get(key))
-        .or(
-            () ->
-                TYPES.keySet().stream()
-                    .filter(
-                        known ->
-                            known.contains("<")
-                                && key.matches(
-                                    known.replace(".", "\\.").replaceAll("<[a-z]+>", "[a-z0-9-]+")))
-                    .findFirst()
-                    .map(TYPES::get));
+        .or(() ->
+            TYPES.keySet().stream()
+                .filter(known ->
+                    known.contains("<")
+                        && key.matches(
+                            known.replace(".", "\\.").replaceAll("<[a-z]+>", "[a-z0-9-]+")))
+                .findFirst()
+                .map(TYPES::get));
   }
 
   /** Whether the key is known and of that kind. */
@@ -93,11 +91,10 @@ public final class SettingCatalog {
     }
     return known
         .filter(type -> !value.isBlank() && !reference && !type.accepts(value.strip()))
-        .map(
-            type ->
-                "%s is %s. Set it to %s."
-                    .formatted(
-                        key, type.isQuotable() ? "'" + value + "'" : "invalid", type.describe()));
+        .map(type ->
+            "%s is %s. Set it to %s."
+                .formatted(
+                    key, type.isQuotable() ? "'" + value + "'" : "invalid", type.describe()));
   }
 
   private static Map<String, SettingType> load() {

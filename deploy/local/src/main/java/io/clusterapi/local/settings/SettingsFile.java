@@ -77,14 +77,13 @@ public record SettingsFile(Path path, String text) {
     Set<String> problems = new LinkedHashSet<>();
     for (String line : logicalLines()) {
       parse(line)
-          .forEach(
-              (key, value) -> {
-                if (value.equals(effective.get(key))) {
-                  SettingCatalog.findProblem(key, value).ifPresent(problems::add);
-                } else {
-                  problems.add(key + " is set twice, with different values. Remove one line.");
-                }
-              });
+          .forEach((key, value) -> {
+            if (value.equals(effective.get(key))) {
+              SettingCatalog.findProblem(key, value).ifPresent(problems::add);
+            } else {
+              problems.add(key + " is set twice, with different values. Remove one line.");
+            }
+          });
     }
     return List.copyOf(problems);
   }
@@ -94,22 +93,21 @@ public record SettingsFile(Path path, String text) {
     List<String> slips = new ArrayList<>();
     for (String line : logicalLines()) {
       parse(line)
-          .forEach(
-              (key, value) -> {
-                String plain = MEANT_ESCAPE.matcher(line).replaceAll("_");
-                // A certificate has its line breaks as \n.
-                if (plain.contains("\\") && !value.contains("-----BEGIN")) {
-                  slips.add(
-                      "A single backslash in the value of %s is read as an escape character. Write it as two backslashes."
-                          .formatted(key));
-                }
-                if (!value.isBlank() && TRAILING_SPACE.matcher(plain).find() && !isTrimmed(key)) {
-                  slips.add(
-                      ("The value of %s ends with a space or a tab, which is read as part of the value."
-                              + " Remove the trailing whitespace.")
-                          .formatted(key));
-                }
-              });
+          .forEach((key, value) -> {
+            String plain = MEANT_ESCAPE.matcher(line).replaceAll("_");
+            // A certificate has its line breaks as \n.
+            if (plain.contains("\\") && !value.contains("-----BEGIN")) {
+              slips.add(
+                  "A single backslash in the value of %s is read as an escape character. Write it as two backslashes."
+                      .formatted(key));
+            }
+            if (!value.isBlank() && TRAILING_SPACE.matcher(plain).find() && !isTrimmed(key)) {
+              slips.add(
+                  ("The value of %s ends with a space or a tab, which is read as part of the value."
+                          + " Remove the trailing whitespace.")
+                      .formatted(key));
+            }
+          });
     }
     return slips;
   }

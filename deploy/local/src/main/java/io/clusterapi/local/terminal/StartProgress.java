@@ -46,12 +46,11 @@ public final class StartProgress implements StackListener, AutoCloseable {
     components.forEach(each -> states.put(each, new State(Phase.WAITING, 0, Duration.ZERO)));
     if (terminal.live()) {
       ticks =
-          Executors.newSingleThreadScheduledExecutor(
-              task -> {
-                Thread thread = new Thread(task, "progress");
-                thread.setDaemon(true);
-                return thread;
-              });
+          Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread thread = new Thread(task, "progress");
+            thread.setDaemon(true);
+            return thread;
+          });
       ticks.scheduleAtFixedRate(this::draw, 0, 100, TimeUnit.MILLISECONDS);
     } else {
       ticks = null;

@@ -75,10 +75,8 @@ record Backup(StateFolder state) {
   boolean isHalfRestored() {
     return contents().filter(made -> !made.withoutData()).isPresent()
         && !SERVERS.stream()
-            .allMatch(
-                server ->
-                    Files.exists(state.data(server))
-                        && Files.exists(folder().resolve(server.id())));
+            .allMatch(server ->
+                Files.exists(state.data(server)) && Files.exists(folder().resolve(server.id())));
   }
 
   /**

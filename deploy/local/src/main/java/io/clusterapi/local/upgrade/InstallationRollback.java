@@ -61,11 +61,10 @@ public record InstallationRollback(
     InstallLayout layout = installation.layout();
     UpgradeRecord record =
         UpgradeRecord.read(layout)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "There is no upgrade to roll back.",
-                        "Only the last capi upgrade apply can be undone."));
+            .orElseThrow(() ->
+                new Failure(
+                    "There is no upgrade to roll back.",
+                    "Only the last capi upgrade apply can be undone."));
     Path directory = layout.releases().resolve(record.previous());
     if (!Files.isDirectory(directory)) {
       throw new Failure(
@@ -126,14 +125,13 @@ public record InstallationRollback(
     }
     if (restoreData) {
       StoredData before =
-          copy.orElseThrow(
-                  () ->
-                      new Failure(
-                          "--restore-data: there is no copy of the data from before the upgrade."
-                              + " An upgrade copies the data only if both PostgreSQL and Kafka are embedded.",
-                          runsBeside
-                              ? "Roll back without --restore-data, or restore a backup."
-                              : RESTORE_BACKUPS))
+          copy.orElseThrow(() ->
+                  new Failure(
+                      "--restore-data: there is no copy of the data from before the upgrade."
+                          + " An upgrade copies the data only if both PostgreSQL and Kafka are embedded.",
+                      runsBeside
+                          ? "Roll back without --restore-data, or restore a backup."
+                          : RESTORE_BACKUPS))
               .data();
       if (!force) {
         stopIfMachinesMatch(before);

@@ -193,9 +193,8 @@ public record InstallationUpgrade(
     List<Member> others = turn.others();
     others.stream()
         .filter(member -> !member.release().equals(release.name()))
-        .forEach(
-            member ->
-                out.accept("%s runs release %s.".formatted(member.address(), member.release())));
+        .forEach(member ->
+            out.accept("%s runs release %s.".formatted(member.address(), member.release())));
     if (others.stream().anyMatch(member -> member.featureLevel() < level)) {
       out.accept(
           "The feature level, which enables the new release's features, is raised when the last"

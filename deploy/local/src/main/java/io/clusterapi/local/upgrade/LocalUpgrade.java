@@ -86,11 +86,10 @@ public record LocalUpgrade(
     Backup.Contents contents =
         backup()
             .contents()
-            .orElseThrow(
-                () ->
-                    Text.failure(
-                        "There is no copy of the data from before an upgrade.",
-                        "Only ./capi upgrade apply creates the copy that a rollback needs."));
+            .orElseThrow(() ->
+                Text.failure(
+                    "There is no copy of the data from before an upgrade.",
+                    "Only ./capi upgrade apply creates the copy that a rollback needs."));
     StoredData before = contents.data();
     if (contents.withoutData() || !copiesData()) {
       rollBackKeepingData(before, force);

@@ -25,16 +25,15 @@ public record SettingsHandover(Path project, StateFolder state) {
   /** Names the earlier package's keys that this one lacks. */
   public Optional<String> findWarning() {
     return findEarlier()
-        .flatMap(
-            earlier -> {
-              Set<String> missing = new TreeSet<>(earlier.without(STATE).values().keySet());
-              missing.removeAll(own().values().keySet());
-              return missing.isEmpty()
-                  ? Optional.empty()
-                  : Optional.of(
-                      "warning: %s is missing these settings from %s: %s. Copy those that you still need."
-                          .formatted(own().path(), earlier.path(), String.join(", ", missing)));
-            });
+        .flatMap(earlier -> {
+          Set<String> missing = new TreeSet<>(earlier.without(STATE).values().keySet());
+          missing.removeAll(own().values().keySet());
+          return missing.isEmpty()
+              ? Optional.empty()
+              : Optional.of(
+                  "warning: %s is missing these settings from %s: %s. Copy those that you still need."
+                      .formatted(own().path(), earlier.path(), String.join(", ", missing)));
+        });
   }
 
   /** What an upgrade does with the settings. */
@@ -42,28 +41,26 @@ public record SettingsHandover(Path project, StateFolder state) {
     return findInherited()
         .map(earlier -> "The upgrade copies %s to %s.".formatted(earlier.path(), own().path()))
         .or(this::findWarning)
-        .orElseGet(
-            () ->
-                Files.exists(own().path())
-                    ? "The upgrade uses the settings in %s.".formatted(own().path())
-                    : ("The settings file %s does not exist."
-                            + " If the earlier version had such a file, copy it to that path before you upgrade.")
-                        .formatted(own().path()));
+        .orElseGet(() ->
+            Files.exists(own().path())
+                ? "The upgrade uses the settings in %s.".formatted(own().path())
+                : ("The settings file %s does not exist."
+                        + " If the earlier version had such a file, copy it to that path before you upgrade.")
+                    .formatted(own().path()));
   }
 
   /** Copies the earlier package's file, if this one has none. */
   public void copy() {
     findInherited()
-        .ifPresent(
-            earlier -> {
-              if (!Files.isWritable(project)) {
-                throw new Failure(
-                    "Cannot copy the settings file %s into %s, because you cannot write to that directory."
-                        .formatted(earlier.path(), project),
-                    "Ask the directory's owner to copy the settings file. Nothing was changed.");
-              }
-              StateFolder.writePrivately(own().path(), earlier.text());
-            });
+        .ifPresent(earlier -> {
+          if (!Files.isWritable(project)) {
+            throw new Failure(
+                "Cannot copy the settings file %s into %s, because you cannot write to that directory."
+                    .formatted(earlier.path(), project),
+                "Ask the directory's owner to copy the settings file. Nothing was changed.");
+          }
+          StateFolder.writePrivately(own().path(), earlier.text());
+        });
   }
 
   /** Notes this package's file for the next upgrade. */

@@ -97,27 +97,25 @@ record StoredData(
 
   /** Prints the missing migrations, and rejects tables that are newer than the format. */
   void describeUpgrade(String version, DataFormat format, Consumer<String> out) {
-    migrations.forEach(
-        (service, applied) -> {
-          if (!format.migrations().containsAll(applied)) {
-            throw Text.failure(
-                "The tables of %s were already upgraded by database migration %s, which v%s does not support."
-                    .formatted(service, last(applied), version),
-                "Use the newer version that migrated these tables, or roll back with ./capi upgrade rollback.");
-          }
-        });
+    migrations.forEach((service, applied) -> {
+      if (!format.migrations().containsAll(applied)) {
+        throw Text.failure(
+            "The tables of %s were already upgraded by database migration %s, which v%s does not support."
+                .formatted(service, last(applied), version),
+            "Use the newer version that migrated these tables, or roll back with ./capi upgrade rollback.");
+      }
+    });
     out.accept(
         "Upgrade to v%s (Clusters: %d, Machines: %d)"
             .formatted(version, count("Cluster"), count("Machine")));
     out.accept("");
     out.accept(ROW.formatted("NAME", "TABLES", "MIGRATIONS TO APPLY"));
-    migrations.forEach(
-        (service, applied) -> {
-          List<String> missing = format.after(applied);
-          out.accept(
-              ROW.formatted(
-                  service, last(applied), missing.isEmpty() ? "none" : String.join(", ", missing)));
-        });
+    migrations.forEach((service, applied) -> {
+      List<String> missing = format.after(applied);
+      out.accept(
+          ROW.formatted(
+              service, last(applied), missing.isEmpty() ? "none" : String.join(", ", missing)));
+    });
     out.accept("");
   }
 

@@ -45,11 +45,10 @@ public record UpgradeRecord(String previous, boolean hasCopy, Phase phase) {
   public static Optional<String> findUnfinished(InstallLayout layout) {
     return read(layout)
         .filter(last -> last.phase != Phase.UPGRADED)
-        .map(
-            last ->
-                last.phase == Phase.UPGRADING
-                    ? "An upgrade has not finished. Continue it: sudo capi upgrade apply"
-                    : "A rollback has not finished. Continue it: sudo capi upgrade rollback");
+        .map(last ->
+            last.phase == Phase.UPGRADING
+                ? "An upgrade has not finished. Continue it: sudo capi upgrade apply"
+                : "A rollback has not finished. Continue it: sudo capi upgrade rollback");
   }
 
   public static void requireNoOpenRestore(InstallLayout layout) {

@@ -47,12 +47,11 @@ final class UpgradeTurn implements AutoCloseable {
     MemberProbe probe = new MemberProbe(options.state());
     List<String> problems =
         others.stream()
-            .flatMap(
-                member ->
-                    probe
-                        .findProblem(member)
-                        .map(why -> "%s (%s)".formatted(member.address(), why))
-                        .stream())
+            .flatMap(member ->
+                probe
+                    .findProblem(member)
+                    .map(why -> "%s (%s)".formatted(member.address(), why))
+                    .stream())
             .toList();
     if (problems.size() == others.size()) {
       throw new Failure(
@@ -67,10 +66,9 @@ final class UpgradeTurn implements AutoCloseable {
     String version = release.version();
     List<String> running =
         others().stream()
-            .filter(
-                member ->
-                    !member.release().startsWith(version + "-")
-                        && new MemberProbe(options.state()).isRunning(member))
+            .filter(member ->
+                !member.release().startsWith(version + "-")
+                    && new MemberProbe(options.state()).isRunning(member))
             .map(Member::address)
             .toList();
     if (!running.isEmpty()) {

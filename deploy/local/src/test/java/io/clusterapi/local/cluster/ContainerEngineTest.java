@@ -86,18 +86,17 @@ class ContainerEngineTest {
         ServerSocketChannel.open(StandardProtocolFamily.UNIX)
             .bind(UnixDomainSocketAddress.of(socket));
     var unused =
-        thread.submit(
-            () -> {
-              try (server;
-                  SocketChannel client = server.accept()) {
-                new BufferedReader(Channels.newReader(client, StandardCharsets.UTF_8))
-                    .lines()
-                    .takeWhile(line -> !line.isEmpty())
-                    .forEach(_ -> {});
-                return client.write(
-                    StandardCharsets.UTF_8.encode("HTTP/1.0 " + status + "\r\n\r\n" + body));
-              }
-            });
+        thread.submit(() -> {
+          try (server;
+              SocketChannel client = server.accept()) {
+            new BufferedReader(Channels.newReader(client, StandardCharsets.UTF_8))
+                .lines()
+                .takeWhile(line -> !line.isEmpty())
+                .forEach(_ -> {});
+            return client.write(
+                StandardCharsets.UTF_8.encode("HTTP/1.0 " + status + "\r\n\r\n" + body));
+          }
+        });
     return "unix://" + socket;
   }
 }

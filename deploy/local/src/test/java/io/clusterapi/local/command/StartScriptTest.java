@@ -99,13 +99,13 @@ class StartScriptTest {
       delimiter = '|',
       textBlock =
           """
-      quickstart                        |       | ,!services/bridge-svc,!services/provider-azure
-      quickstart --name small           |       | ,!services/bridge-svc,!services/provider-azure
-      quickstart --infrastructure=azure |       | ,!services/bridge-svc,!services/provider-aws
-      up --infrastructure all           |       | ,!services/bridge-svc
-      up                                | azure | ,!services/bridge-svc
-      build                             |       | ''
-      """)
+          quickstart                        |       | ,!services/bridge-svc,!services/provider-azure
+          quickstart --name small           |       | ,!services/bridge-svc,!services/provider-azure
+          quickstart --infrastructure=azure |       | ,!services/bridge-svc,!services/provider-aws
+          up --infrastructure all           |       | ,!services/bridge-svc
+          up                                | azure | ,!services/bridge-svc
+          build                             |       | ''
+          """)
   void aCommandBuildsOnlyTheServicesThatItRuns(String command, String configured, String leftOut)
       throws Exception {
     if (configured != null) {

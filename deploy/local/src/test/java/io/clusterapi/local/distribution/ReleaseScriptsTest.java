@@ -62,9 +62,8 @@ class ReleaseScriptsTest {
   }
 
   private void assertVersion(String version) {
-    FILES.forEach(
-        (name, text) ->
-            assertThat(checkout.resolve(name)).hasContent(text.replace("OURS", version)));
+    FILES.forEach((name, text) ->
+        assertThat(checkout.resolve(name)).hasContent(text.replace("OURS", version)));
   }
 
   private String run(int exitCode, String command) throws Exception {

@@ -58,12 +58,11 @@ class ImagesTest {
             "/app/lib/main/org.example.library-1.jar");
     assertThat(image.files().entrySet())
         .filteredOn(file -> file.getKey().endsWith(".jar"))
-        .allSatisfy(
-            file -> {
-              assertThat(file.getValue().getMode() & 0777).isEqualTo(0644);
-              assertThat(file.getValue().getLongUserId()).isZero();
-              assertThat(file.getValue().getModTime().toInstant()).isEqualTo(Images.DATE);
-            });
+        .allSatisfy(file -> {
+          assertThat(file.getValue().getMode() & 0777).isEqualTo(0644);
+          assertThat(file.getValue().getLongUserId()).isZero();
+          assertThat(file.getValue().getModTime().toInstant()).isEqualTo(Images.DATE);
+        });
     // A new version of ours leaves the layer with the libraries as it is.
     assertThat(image.manifest().path("Layers")).hasSize(4);
   }

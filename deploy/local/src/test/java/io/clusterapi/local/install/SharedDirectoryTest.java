@@ -37,10 +37,9 @@ class SharedDirectoryTest {
       if (line.startsWith("getent passwd")) {
         return users.entrySet().stream()
             .filter(user -> user.getKey().equals(last) || user.getValue().equals(last))
-            .map(
-                user ->
-                    new Result(
-                        0, "%s:x:%s:1::/:/bin/false\n".formatted(user.getKey(), user.getValue())))
+            .map(user ->
+                new Result(
+                    0, "%s:x:%s:1::/:/bin/false\n".formatted(user.getKey(), user.getValue())))
             .findFirst()
             .orElse(new Result(2, ""));
       }

@@ -76,17 +76,15 @@ class ServerJoinTest {
           .hasMessageContaining("this server does not have its keys");
       BackupSummary backup =
           new BackupSummary(directory, "id", Clusterctl.version(), Set.of(), Optional.empty());
-      assertThatThrownBy(
-              () ->
-                  new ServerRestore(two, List.of(), said::add)
-                      .prepare(release(two), backup, settings, ServerRestore.Mode.RESTORE))
+      assertThatThrownBy(() ->
+              new ServerRestore(two, List.of(), said::add)
+                  .prepare(release(two), backup, settings, ServerRestore.Mode.RESTORE))
           .hasMessageContaining("The database at capi.postgres.url is not empty");
       Path file = directory.resolve("capi.join");
       String key = new ServerJoin(one, List.of(), said::add).invite(file);
-      assertThatThrownBy(
-              () ->
-                  new ServerJoin(two, List.of(new MemberSetup(two.layout())), said::add)
-                      .prepare(release(two), file, key, "127.0.0.2"))
+      assertThatThrownBy(() ->
+              new ServerJoin(two, List.of(new MemberSetup(two.layout())), said::add)
+                  .prepare(release(two), file, key, "127.0.0.2"))
           .hasMessageContaining("network interface");
       assertThat(two.layout().configuration()).doesNotExist();
 

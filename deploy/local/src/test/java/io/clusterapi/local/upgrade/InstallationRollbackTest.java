@@ -74,10 +74,7 @@ class InstallationRollbackTest {
     new UpgradeRecord("new", true, UpgradeRecord.Phase.UPGRADING).write(installation);
     assertThatThrownBy(
             new InstallationUpgrade(
-                    installation,
-                    installation.currentRelease().orElseThrow(),
-                    List.of(),
-                    _ -> {})
+                    installation, installation.currentRelease().orElseThrow(), List.of(), _ -> {})
                 ::plan)
         .hasMessageContaining("the release from before that upgrade");
 

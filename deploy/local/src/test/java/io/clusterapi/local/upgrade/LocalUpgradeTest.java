@@ -61,20 +61,18 @@ class LocalUpgradeTest {
     show(
         "apply that fails",
         () ->
-            newer.apply(
-                () -> {
-                  write("insert into flyway_schema_history values (2, '2', 'second', true)");
-                  throw new StartException("gateway did not start.");
-                }));
+            newer.apply(() -> {
+              write("insert into flyway_schema_history values (2, '2', 'second', true)");
+              throw new StartException("gateway did not start.");
+            }));
     Files.writeString(records, "new");
     show("plan of the older version", older::plan);
     show(
         "apply again",
         () ->
-            newer.apply(
-                () ->
-                    write(
-                        "insert into resource values ('2', 'Machine.cluster.x-k8s.io', 'team', 'new')")));
+            newer.apply(() ->
+                write(
+                    "insert into resource values ('2', 'Machine.cluster.x-k8s.io', 'team', 'new')")));
     show("rollback", () -> newer.rollBack(false));
     assertThat(records).hasContent("new");
 

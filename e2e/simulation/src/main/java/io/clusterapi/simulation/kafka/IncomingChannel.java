@@ -111,30 +111,27 @@ public final class IncomingChannel {
       }
       Map<TopicPartition, List<ConsumerRecord<String, byte[]>>> batch = poll();
       CompletableFuture<Object> taken = new CompletableFuture<>();
-      context.runOnContext(
-          _ ->
-              CompletableFuture.completedFuture(batch)
-                  .thenCompose(this::deliver)
-                  .whenComplete(
-                      (result, failure) -> {
-                        if (failure == null) {
-                          taken.complete(result);
-                        } else {
-                          taken.completeExceptionally(failure);
-                        }
-                      }));
+      context.runOnContext(_ ->
+          CompletableFuture.completedFuture(batch)
+              .thenCompose(this::deliver)
+              .whenComplete((result, failure) -> {
+                if (failure == null) {
+                  taken.complete(result);
+                } else {
+                  taken.completeExceptionally(failure);
+                }
+              }));
       taken.join();
     }
   }
 
   private List<TopicPartition> behind() {
     List<TopicPartition> behind = new ArrayList<>();
-    positions.forEach(
-        (partition, position) -> {
-          if (position != log.partition(partition).size()) {
-            behind.add(partition);
-          }
-        });
+    positions.forEach((partition, position) -> {
+      if (position != log.partition(partition).size()) {
+        behind.add(partition);
+      }
+    });
     return behind;
   }
 

@@ -53,11 +53,10 @@ public final class OutgoingChannel {
       return Uni.createFrom().failure(new RecordTooLargeException(value.length + " bytes"));
     }
     return Uni.createFrom()
-        .emitter(
-            answer -> {
-              waiting.add(new Send(message, answer, Vertx.currentContext()));
-              sends.release();
-            });
+        .emitter(answer -> {
+          waiting.add(new Send(message, answer, Vertx.currentContext()));
+          sends.release();
+        });
   }
 
   private void run() {

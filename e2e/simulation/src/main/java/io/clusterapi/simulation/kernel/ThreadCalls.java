@@ -116,13 +116,12 @@ public final class ThreadCalls {
     }
     if (task != null) {
       Scheduler scheduler = task.process.scheduler();
-      scheduler.post(
-          () -> {
-            task.permit = true;
-            if (task.parked) {
-              scheduler.wake(task);
-            }
-          });
+      scheduler.post(() -> {
+        task.permit = true;
+        if (task.parked) {
+          scheduler.wake(task);
+        }
+      });
     }
   }
 
@@ -243,9 +242,8 @@ public final class ThreadCalls {
     Executor ofTheCaller =
         work ->
             VirtualProcess.find()
-                .map(
-                    process ->
-                        process.<Executor>own("pool of futures", Executors::newCachedThreadPool))
+                .map(process ->
+                    process.<Executor>own("pool of futures", Executors::newCachedThreadPool))
                 .orElse((Executor) shared)
                 .execute(work);
     return ofTheCaller;

@@ -65,25 +65,24 @@ public final class Database implements AutoCloseable {
   }
 
   private void forEachTable(String first, String each) {
-    really(
-        () -> {
-          StringBuilder script = new StringBuilder(first);
-          try (Statement statement = own.createStatement()) {
-            try (ResultSet tables =
-                statement.executeQuery("select schemaname, tablename from pg_tables")) {
-              while (tables.next()) {
-                if (schemas.contains(tables.getString(1))) {
-                  script
-                      .append("; ")
-                      .append(
-                          each.replace("$SCHEMA", tables.getString(1))
-                              .replace("$TABLE", tables.getString(2)));
-                }
-              }
+    really(() -> {
+      StringBuilder script = new StringBuilder(first);
+      try (Statement statement = own.createStatement()) {
+        try (ResultSet tables =
+            statement.executeQuery("select schemaname, tablename from pg_tables")) {
+          while (tables.next()) {
+            if (schemas.contains(tables.getString(1))) {
+              script
+                  .append("; ")
+                  .append(
+                      each.replace("$SCHEMA", tables.getString(1))
+                          .replace("$TABLE", tables.getString(2)));
             }
-            return statement.execute("begin; " + script + "; commit");
           }
-        });
+        }
+        return statement.execute("begin; " + script + "; commit");
+      }
+    });
   }
 
   /** Runs a call of the real server. No virtual time passes. */
@@ -124,11 +123,10 @@ public final class Database implements AutoCloseable {
 
   @Override
   public void close() {
-    really(
-        () -> {
-          own.close();
-          server.drop(name);
-          return null;
-        });
+    really(() -> {
+      own.close();
+      server.drop(name);
+      return null;
+    });
   }
 }

@@ -89,11 +89,10 @@ final class Session {
     String parameters = new String(message, 8, message.length - 8, StandardCharsets.UTF_8);
     backend = Database.really(() -> new Backend(database));
     answer(
-        Database.really(
-            () -> {
-              backend.logIn(parameters);
-              return backend.receive();
-            }));
+        Database.really(() -> {
+          backend.logIn(parameters);
+          return backend.receive();
+        }));
   }
 
   private void take(byte[] message) {
@@ -123,12 +122,11 @@ final class Session {
       return;
     }
     byte[] answer =
-        Database.really(
-            () -> {
-              database.tellTime();
-              backend.send(request.toByteArray(), answers);
-              return backend.receive();
-            });
+        Database.really(() -> {
+          database.tellTime();
+          backend.send(request.toByteArray(), answers);
+          return backend.receive();
+        });
     request.reset();
     answers = 0;
     if (!breaks(Fault.LOST_ANSWER, "after a statement")) {
@@ -168,14 +166,13 @@ final class Session {
   }
 
   void close() {
-    Database.really(
-        () -> {
-          client.close();
-          if (backend != null) {
-            backend.close();
-            backend = null;
-          }
-          return null;
-        });
+    Database.really(() -> {
+      client.close();
+      if (backend != null) {
+        backend.close();
+        backend = null;
+      }
+      return null;
+    });
   }
 }

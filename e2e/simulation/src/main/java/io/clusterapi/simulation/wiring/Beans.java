@@ -173,10 +173,9 @@ final class Beans {
     return special
         .apply(parameter)
         .or(() -> find(parameter.getType(), identifier(parameter)))
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "no bean fits " + parameter + " of " + parameter.getDeclaringExecutable()));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "no bean fits " + parameter + " of " + parameter.getDeclaringExecutable()));
   }
 
   private Object instance(Class<?> type) {

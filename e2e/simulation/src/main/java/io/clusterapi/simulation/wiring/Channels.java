@@ -124,9 +124,8 @@ public final class Channels {
     return Optional.of(
         planned.stream()
             .flatMap(channel -> log.unread(channel.group(), channel.topics(), fromStart).stream())
-            .anyMatch(
-                record ->
-                    record.key() != null && namespaces.contains(record.key().split("/", 2)[0])));
+            .anyMatch(record ->
+                record.key() != null && namespaces.contains(record.key().split("/", 2)[0])));
   }
 
   /** Whether no record before these offsets waits for the planners. */
@@ -134,10 +133,8 @@ public final class Channels {
     return log.isUp()
         && planned.stream()
             .flatMap(channel -> log.unread(channel.group(), channel.topics(), false).stream())
-            .noneMatch(
-                record ->
-                    record.offset()
-                        < ends.get(new TopicPartition(record.topic(), record.partition())));
+            .noneMatch(record ->
+                record.offset() < ends.get(new TopicPartition(record.topic(), record.partition())));
   }
 
   public Log log() {

@@ -49,12 +49,11 @@ public final class Entities {
         .flatMap(program -> program.classes().stream())
         .filter(type -> type.isAnnotationPresent(Entity.class))
         .distinct()
-        .forEach(
-            entity -> {
-              sources.addAnnotatedClass(entity);
-              AbstractJpaOperations.addEntityTypesToPersistenceUnit(
-                  Map.of(entity.getName(), "<default>"));
-            });
+        .forEach(entity -> {
+          sources.addAnnotatedClass(entity);
+          AbstractJpaOperations.addEntityTypesToPersistenceUnit(
+              Map.of(entity.getName(), "<default>"));
+        });
     factory = sources.buildMetadata().buildSessionFactory().unwrap(Mutiny.SessionFactory.class);
   }
 

@@ -145,11 +145,10 @@ public final class Service {
   private void answerWellness(RoutingContext request) {
     List<HealthCheckResponse> answers = check(Wellness.class);
     JsonArray checks = new JsonArray();
-    answers.forEach(
-        answer ->
-            checks.add(
-                JsonObject.of("name", answer.getName(), "status", answer.getStatus().name())
-                    .put("data", new JsonObject(answer.getData().orElse(Map.of())))));
+    answers.forEach(answer ->
+        checks.add(
+            JsonObject.of("name", answer.getName(), "status", answer.getStatus().name())
+                .put("data", new JsonObject(answer.getData().orElse(Map.of())))));
     boolean up = answers.stream().allMatch(Service::isUp);
     request
         .response()

@@ -47,10 +47,9 @@ class AgentTargetsTest {
               Stream.concat(Stream.of(owner.getDeclaredMethods()), Stream.of(owner.getMethods())))
           .filteredOn(method -> method.getName().equals(redirect.replacedName))
           .as("%s.%s, replaced by %s", name, redirect.replacedName, redirect.descriptor)
-          .anyMatch(
-              method ->
-                  redirect.fits(
-                      Modifier.isStatic(method.getModifiers()), Type.getMethodDescriptor(method)));
+          .anyMatch(method ->
+              redirect.fits(
+                  Modifier.isStatic(method.getModifiers()), Type.getMethodDescriptor(method)));
     }
   }
 

@@ -75,14 +75,13 @@ class DeletionRaceTest {
           FaultCluster cluster = clusters.get(i);
           int moment = moments.get(i);
           all.add(
-              threads.submit(
-                  () -> {
-                    cluster.apply();
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(moment));
-                    cluster.delete();
-                    awaitGone(cluster, "deleted after %d ms".formatted(moment));
-                    return null;
-                  }));
+              threads.submit(() -> {
+                cluster.apply();
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(moment));
+                cluster.delete();
+                awaitGone(cluster, "deleted after %d ms".formatted(moment));
+                return null;
+              }));
         }
         for (Future<?> each : all) {
           each.get(Settings.patience().toSeconds() * races, TimeUnit.SECONDS);
@@ -166,16 +165,15 @@ class DeletionRaceTest {
     Awaitility.await(cluster.name() + " gone, " + how)
         .atMost(Settings.patience())
         .pollInterval(Duration.ofMillis(250))
-        .until(
-            () -> {
-              boolean gone = cluster.cluster().cluster().isEmpty();
-              if (!gone && System.nanoTime() - asked > PATIENCE_WITHOUT_A_WORD.toNanos()) {
-                assertThat(words(cluster))
-                    .as("%s, %s, is not gone after a minute; why?", cluster.name(), how)
-                    .isNotBlank();
-              }
-              return gone;
-            });
+        .until(() -> {
+          boolean gone = cluster.cluster().cluster().isEmpty();
+          if (!gone && System.nanoTime() - asked > PATIENCE_WITHOUT_A_WORD.toNanos()) {
+            assertThat(words(cluster))
+                .as("%s, %s, is not gone after a minute; why?", cluster.name(), how)
+                .isNotBlank();
+          }
+          return gone;
+        });
     cluster.awaitGone();
   }
 
@@ -183,13 +181,12 @@ class DeletionRaceTest {
   private String words(FaultCluster cluster) {
     StringBuilder words = new StringBuilder();
     Map<String, String> kinds = Map.of("Cluster", TestCluster.CORE, "Machine", TestCluster.CORE);
-    kinds.forEach(
-        (kind, version) ->
-            stack
-                .api()
-                .list(version, kind, cluster.cluster().namespace())
-                .items()
-                .forEach(object -> words(object, words)));
+    kinds.forEach((kind, version) ->
+        stack
+            .api()
+            .list(version, kind, cluster.cluster().namespace())
+            .items()
+            .forEach(object -> words(object, words)));
     for (String kind : List.of("VSphereCluster", "VSphereMachine")) {
       stack
           .api()

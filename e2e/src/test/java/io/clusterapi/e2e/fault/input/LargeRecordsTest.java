@@ -78,11 +78,10 @@ class LargeRecordsTest {
                   send("PATCH", existing, "application/strategic-merge-patch+json", grown),
                   send("PATCH", existing, "application/json-patch+json", patch)))
           .extracting(answer -> answer.code() + " " + answer.json().path("message").asText())
-          .allMatch(
-              text ->
-                  text.matches(
-                      "422 Cluster\\S* \"(fresh|small)\" is invalid: metadata.ownerReferences: .*"
-                          + " has \\d+ bytes, and the limit is 1000000; shorten .*"));
+          .allMatch(text ->
+              text.matches(
+                  "422 Cluster\\S* \"(fresh|small)\" is invalid: metadata.ownerReferences: .*"
+                      + " has \\d+ bytes, and the limit is 1000000; shorten .*"));
     }
     ManifestResult result = submit("large", fresh.toString(), 1).getFirst();
     assertThat(result.getCode()).isEqualTo(422);
@@ -187,11 +186,10 @@ class LargeRecordsTest {
             Kinds.findByArgument("clusters").orElseThrow(),
             cluster.namespace(),
             Set.of(cluster.name()))
-        .chain(
-            found -> {
-              StoredResource stored = found.get(cluster.name());
-              return store.replace(stored, withOwners(stored.object(), 9_000), List.of());
-            })
+        .chain(found -> {
+          StoredResource stored = found.get(cluster.name());
+          return store.replace(stored, withOwners(stored.object(), 9_000), List.of());
+        })
         .onFailure(ResourceStore.Conflict.class)
         .retry()
         .atMost(10)

@@ -104,12 +104,11 @@ class PoisonedTopicsTest {
         took.toMillis());
     assertThat(box.list(Optional.empty(), false))
         .filteredOn(letter -> letter.key().startsWith("poison/"))
-        .allSatisfy(
-            letter -> {
-              assertThat(letter.reason()).isNotBlank().isNotEqualTo("null");
-              assertThat(letter.offset()).isNotNegative();
-              assertThat(sent).containsKey(letter.from().topic());
-            });
+        .allSatisfy(letter -> {
+          assertThat(letter.reason()).isNotBlank().isNotEqualTo("null");
+          assertThat(letter.offset()).isNotNegative();
+          assertThat(sent).containsKey(letter.from().topic());
+        });
     assertServicesAreWell();
     assertThat(box.discard(Optional.empty())).isPositive();
     assertThat(box.list(Optional.empty(), false)).isEmpty();
@@ -196,19 +195,18 @@ class PoisonedTopicsTest {
         .map(ConsumerRecord::value)
         .filter(value -> value != null && value.length > 20 && readable(value))
         .findFirst()
-        .orElseGet(
-            () -> {
-              byte[] header = new byte[12];
-              header[0] = (byte) 0xC3;
-              header[1] = 1;
-              long fingerprint =
-                  org.apache.avro.SchemaNormalization.parsingFingerprint64(
-                      io.clusterapi.schemas.ReleasedSchemas.schemaOf(topic.records().getFirst()));
-              java.nio.ByteBuffer.wrap(header)
-                  .order(java.nio.ByteOrder.LITTLE_ENDIAN)
-                  .putLong(2, fingerprint);
-              return header;
-            });
+        .orElseGet(() -> {
+          byte[] header = new byte[12];
+          header[0] = (byte) 0xC3;
+          header[1] = 1;
+          long fingerprint =
+              org.apache.avro.SchemaNormalization.parsingFingerprint64(
+                  io.clusterapi.schemas.ReleasedSchemas.schemaOf(topic.records().getFirst()));
+          java.nio.ByteBuffer.wrap(header)
+              .order(java.nio.ByteOrder.LITTLE_ENDIAN)
+              .putLong(2, fingerprint);
+          return header;
+        });
   }
 
   private static boolean readable(byte[] value) {
@@ -251,14 +249,13 @@ class PoisonedTopicsTest {
     try (Admin admin = admin()) {
       Awaitility.await("every group at the end of its topics")
           .atMost(Settings.patience())
-          .untilAsserted(
-              () -> {
-                for (ConsumerGroupDescription group : groups(admin)) {
-                  if (!group.members().isEmpty()) {
-                    assertThat(lag(admin, group.groupId())).as(group.groupId()).isEmpty();
-                  }
-                }
-              });
+          .untilAsserted(() -> {
+            for (ConsumerGroupDescription group : groups(admin)) {
+              if (!group.members().isEmpty()) {
+                assertThat(lag(admin, group.groupId())).as(group.groupId()).isEmpty();
+              }
+            }
+          });
     }
   }
 
@@ -271,13 +268,12 @@ class PoisonedTopicsTest {
         .listOffsets(latest)
         .all()
         .get()
-        .forEach(
-            (partition, end) -> {
-              long behind = end.offset() - committed.get(partition).offset();
-              if (behind > 0) {
-                lag.put(partition, behind);
-              }
-            });
+        .forEach((partition, end) -> {
+          long behind = end.offset() - committed.get(partition).offset();
+          if (behind > 0) {
+            lag.put(partition, behind);
+          }
+        });
     return lag;
   }
 

@@ -116,13 +116,12 @@ class SlowProviderTest {
         .get(TestCluster.AWS, "AWSCluster", cluster.cluster().namespace(), cluster.name())
         .stream()
         .flatMap(object -> conditions(object).stream())
-        .anyMatch(
-            condition ->
-                !condition.path("status").asText().equals("True")
-                    && condition
-                        .path("message")
-                        .asText()
-                        .matches("(?s).*(RequestLimit|Throttl|" + "ServiceUnavailable|refused).*"));
+        .anyMatch(condition ->
+            !condition.path("status").asText().equals("True")
+                && condition
+                    .path("message")
+                    .asText()
+                    .matches("(?s).*(RequestLimit|Throttl|" + "ServiceUnavailable|refused).*"));
   }
 
   private static List<JsonNode> conditions(JsonNode object) {

@@ -103,27 +103,24 @@ class SoakTest {
       rows.add(StoredRows.of(stack.local(), TABLES));
       // Before the recording is judged, which may fail.
       System.out.printf("F25: %d rounds of four clusters in %d min%n", rounds, MINUTES);
-      uses.forEach(
-          (service, all) ->
-              System.out.printf("F25 %-17s %s%n", service.id(), new Growth(all).told()));
+      uses.forEach((service, all) ->
+          System.out.printf("F25 %-17s %s%n", service.id(), new Growth(all).told()));
     } finally {
       agent.removeAll();
     }
     List<String> grown = new ArrayList<>();
     if (GETS_WARM || !LEAKING.isEmpty()) {
-      uses.forEach(
-          (service, all) ->
-              new Growth(all).found().forEach(found -> grown.add(service.id() + ": " + found)));
+      uses.forEach((service, all) ->
+          new Growth(all).found().forEach(found -> grown.add(service.id() + ": " + found)));
     }
     Map<String, Long> early = rows.get(Growth.warm(rows.size()));
     Map<String, Long> late = rows.getLast();
     System.out.printf("F25 rows while there is no cluster: %s, then %s%n", early, late);
-    late.forEach(
-        (table, count) -> {
-          if (count > early.getOrDefault(table, 0L)) {
-            grown.add("%s: rows %d -> %d".formatted(table, early.get(table), count));
-          }
-        });
+    late.forEach((table, count) -> {
+      if (count > early.getOrDefault(table, 0L)) {
+        grown.add("%s: rows %d -> %d".formatted(table, early.get(table), count));
+      }
+    });
     if (LEAKING.isEmpty()) {
       assertThat(grown).isEmpty();
     } else {

@@ -77,14 +77,13 @@ public class Logins {
       Credential credential, Supplier<Uni<T>> call, Function<Throwable, Optional<String>> refusal) {
     Call<T> one = new Call<>(credential, call, refusal);
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              requireDue(credential);
-              return isTrusted(credential)
-                  ? one.make(List.of())
-                  : turns.take(
-                      credential.locks() ? credential.account() : credential.digest(), one::inTurn);
-            });
+        .deferred(() -> {
+          requireDue(credential);
+          return isTrusted(credential)
+              ? one.make(List.of())
+              : turns.take(
+                  credential.locks() ? credential.account() : credential.digest(), one::inTurn);
+        });
   }
 
   /**
@@ -261,27 +260,26 @@ public class Logins {
       return Uni.createFrom()
           .<T>deferred(call::get)
           .onItemOrFailure()
-          .transformToUni(
-              (item, failure) -> {
-                Optional<String> answer = Optional.ofNullable(failure).flatMap(refusal);
-                if (answer.isPresent()) {
-                  OperationFailure refused = refused(credential, answer.get());
-                  // It has the server's request IDs. As a cause, it would be classified again.
-                  refused.addSuppressed(failure);
-                  Instant now = clock.instant();
-                  return record(announced, List.of(LoginTry.begin(credential, now).refusedAt(now)))
-                      .replaceWith(Uni.createFrom().<T>failure(refused));
-                }
-                // A key goes with every call, and most failures say nothing against it.
-                if (failure == null || !credential.locks()) {
-                  accepted(credential);
-                }
-                return record(announced, List.of())
-                    .replaceWith(
-                        failure == null
-                            ? Uni.createFrom().item(item)
-                            : Uni.createFrom().<T>failure(failure));
-              });
+          .transformToUni((item, failure) -> {
+            Optional<String> answer = Optional.ofNullable(failure).flatMap(refusal);
+            if (answer.isPresent()) {
+              OperationFailure refused = refused(credential, answer.get());
+              // It has the server's request IDs. As a cause, it would be classified again.
+              refused.addSuppressed(failure);
+              Instant now = clock.instant();
+              return record(announced, List.of(LoginTry.begin(credential, now).refusedAt(now)))
+                  .replaceWith(Uni.createFrom().<T>failure(refused));
+            }
+            // A key goes with every call, and most failures say nothing against it.
+            if (failure == null || !credential.locks()) {
+              accepted(credential);
+            }
+            return record(announced, List.of())
+                .replaceWith(
+                    failure == null
+                        ? Uni.createFrom().item(item)
+                        : Uni.createFrom().<T>failure(failure));
+          });
     }
 
     /** If the log fails, the announcement stays in it and counts like a refusal. */

@@ -16,28 +16,24 @@ final class Turns {
    */
   <T> Uni<T> take(String key, Function<Runnable, Uni<T>> work) {
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              CompletableFuture<Void> mine = new CompletableFuture<>();
-              CompletableFuture<Void> before = last.put(key, mine);
-              Runnable end =
-                  () -> {
-                    last.remove(key, mine);
-                    mine.complete(null);
-                  };
-              if (before == null) {
-                return Uni.createFrom()
-                    .<T>deferred(() -> work.apply(end))
-                    .onTermination()
-                    .invoke(end);
-              }
-              // On another thread, since a long queue would otherwise unwind on one stack.
-              return Uni.createFrom()
-                  .completionStage(before.copy())
-                  .emitOn(Infrastructure.getDefaultWorkerPool())
-                  .<T>chain(() -> work.apply(end))
-                  .onTermination()
-                  .invoke(() -> before.thenRun(end));
-            });
+        .deferred(() -> {
+          CompletableFuture<Void> mine = new CompletableFuture<>();
+          CompletableFuture<Void> before = last.put(key, mine);
+          Runnable end =
+              () -> {
+                last.remove(key, mine);
+                mine.complete(null);
+              };
+          if (before == null) {
+            return Uni.createFrom().<T>deferred(() -> work.apply(end)).onTermination().invoke(end);
+          }
+          // On another thread, since a long queue would otherwise unwind on one stack.
+          return Uni.createFrom()
+              .completionStage(before.copy())
+              .emitOn(Infrastructure.getDefaultWorkerPool())
+              .<T>chain(() -> work.apply(end))
+              .onTermination()
+              .invoke(() -> before.thenRun(end));
+        });
   }
 }

@@ -46,7 +46,8 @@ public final class BuildMarks {
                 union select pid from pg_stat_activity
                   where datname = current_database() and usename = current_user and application_name = 'vertx-pg-client'
               ) sessions where pid not in (select pid from marks)))
-        order by 1"""
+        order by 1\
+      """
           .formatted(LOCKS, BUILD, Builds.OLDEST_PEER, UNNUMBERED);
 
   private BuildMarks() {}

@@ -81,17 +81,16 @@ class DatabasePool implements PgPoolCreator {
     Handler<Throwable> others =
         Objects.requireNonNullElse(
             vertx.exceptionHandler(), failure -> LOG.error("Unhandled exception", failure));
-    vertx.exceptionHandler(
-        failure -> {
-          StackTraceElement[] trace = failure.getStackTrace();
-          boolean late =
-              trace.length > 1
-                  && trace[0].getClassName().equals(Promise.class.getName())
-                  && trace[1].getClassName().equals(SqlConnectionPool.class.getName());
-          if (!late) {
-            others.handle(failure);
-          }
-        });
+    vertx.exceptionHandler(failure -> {
+      StackTraceElement[] trace = failure.getStackTrace();
+      boolean late =
+          trace.length > 1
+              && trace[0].getClassName().equals(Promise.class.getName())
+              && trace[1].getClassName().equals(SqlConnectionPool.class.getName());
+      if (!late) {
+        others.handle(failure);
+      }
+    });
   }
 
   @PreDestroy
@@ -185,13 +184,12 @@ class DatabasePool implements PgPoolCreator {
         vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
     return client
         .connect(settings.address().port(), settings.address().host())
-        .compose(
-            socket -> {
-              Promise<Boolean> answer = Promise.promise();
-              socket.handler(first -> answer.tryComplete(first.getByte(0) == 'S'));
-              socket.closeHandler(_ -> answer.tryFail("the database closed the connection"));
-              return socket.write(ASK_FOR_TLS).compose(_ -> answer.future());
-            })
+        .compose(socket -> {
+          Promise<Boolean> answer = Promise.promise();
+          socket.handler(first -> answer.tryComplete(first.getByte(0) == 'S'));
+          socket.closeHandler(_ -> answer.tryFail("the database closed the connection"));
+          return socket.write(ASK_FOR_TLS).compose(_ -> answer.future());
+        })
         .timeout(settings.callTimeout().toMillis(), TimeUnit.MILLISECONDS)
         .onComplete(_ -> client.close());
   }

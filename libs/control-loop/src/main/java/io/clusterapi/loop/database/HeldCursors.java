@@ -77,12 +77,10 @@ public final class HeldCursors {
 
     /** Runs the query to its end, in one snapshot. */
     public Uni<?> declare(String query, Tuple values) {
-      return run(
-          connection ->
-              connection
-                  .preparedQuery(
-                      "declare held" + number + " no scroll cursor with hold for " + query)
-                  .execute(values));
+      return run(connection ->
+          connection
+              .preparedQuery("declare held" + number + " no scroll cursor with hold for " + query)
+              .execute(values));
     }
 
     public Uni<RowSet<Row>> fetch(int rows) {
@@ -92,11 +90,10 @@ public final class HeldCursors {
     /** Never fails: a lost connection has taken its cursors with it. */
     public Uni<Void> close() {
       return run(connection -> connection.query("close held" + number).execute())
-          .eventually(
-              () ->
-                  free(session, number)
-                      ? session.connection.chain(SqlConnection::close)
-                      : Uni.createFrom().voidItem())
+          .eventually(() ->
+              free(session, number)
+                  ? session.connection.chain(SqlConnection::close)
+                  : Uni.createFrom().voidItem())
           .onFailure()
           .invoke(failure -> LOG.debugf("a cursor was not closed: %s", failure.getMessage()))
           .onFailure()

@@ -114,12 +114,11 @@ final class PoolConnections {
     void closeIfIdle() {
       channel
           .eventLoop()
-          .execute(
-              () -> {
-                if (waiting == 0) {
-                  cutOff();
-                }
-              });
+          .execute(() -> {
+            if (waiting == 0) {
+              cutOff();
+            }
+          });
     }
 
     /** Closes the socket itself. The driver's own way waits for the server to close its side. */

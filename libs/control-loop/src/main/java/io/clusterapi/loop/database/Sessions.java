@@ -40,9 +40,8 @@ public class Sessions {
    * request and each commit. The read of a request has no {@link Rank}, and passes at once.
    */
   public <T> Uni<T> inTurn(Uni<T> read) {
-    return read.withContext(
-        (same, context) ->
-            Rank.find(context).map(rank -> background.pass(rank, same)).orElse(same));
+    return read.withContext((same, context) ->
+        Rank.find(context).map(rank -> background.pass(rank, same)).orElse(same));
   }
 
   /**
@@ -59,15 +58,11 @@ public class Sessions {
 
   public <T> Uni<T> read(Supplier<Uni<T>> query) {
     return Uni.createFrom()
-        .emitter(
-            emitter -> {
-              Context context = VertxContext.createNewDuplicatedContext(vertx.getOrCreateContext());
-              VertxContextSafetyToggle.setContextSafe(context, true);
-              context.runOnContext(
-                  _ ->
-                      Panache.withSession(query)
-                          .subscribe()
-                          .with(emitter::complete, emitter::fail));
-            });
+        .emitter(emitter -> {
+          Context context = VertxContext.createNewDuplicatedContext(vertx.getOrCreateContext());
+          VertxContextSafetyToggle.setContextSafe(context, true);
+          context.runOnContext(
+              _ -> Panache.withSession(query).subscribe().with(emitter::complete, emitter::fail));
+        });
   }
 }

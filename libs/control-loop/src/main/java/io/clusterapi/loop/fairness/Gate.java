@@ -24,19 +24,18 @@ public final class Gate {
   /** Subscribes to the work in its turn. The work must not wait for this gate again. */
   public <T> Uni<T> pass(Rank rank, Uni<T> work) {
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              CompletableFuture<Void> turn = new CompletableFuture<>();
-              synchronized (this) {
-                waiting.add(turn, rank);
-              }
-              admit();
-              return Uni.createFrom()
-                  .completionStage(turn)
-                  .chain(() -> work)
-                  .onTermination()
-                  .invoke(() -> leave(turn, rank));
-            });
+        .deferred(() -> {
+          CompletableFuture<Void> turn = new CompletableFuture<>();
+          synchronized (this) {
+            waiting.add(turn, rank);
+          }
+          admit();
+          return Uni.createFrom()
+              .completionStage(turn)
+              .chain(() -> work)
+              .onTermination()
+              .invoke(() -> leave(turn, rank));
+        });
   }
 
   /** Whether nobody waits or is inside. */

@@ -49,25 +49,22 @@ public final class QueueOrder<T> {
       return Optional.empty();
     }
     Optional<T> next =
-        namespaces.offerTurn(
-            (namespace, clusters) ->
-                Arrays.stream(limits).allMatch(each -> each.admitsNamespace(namespace))
-                    ? choose(clusters, limits)
-                    : Optional.empty());
-    next.ifPresent(
-        item -> {
-          Arrays.stream(limits).forEach(each -> each.take(waiting.get(item)));
-          remove(item);
-        });
+        namespaces.offerTurn((namespace, clusters) ->
+            Arrays.stream(limits).allMatch(each -> each.admitsNamespace(namespace))
+                ? choose(clusters, limits)
+                : Optional.empty());
+    next.ifPresent(item -> {
+      Arrays.stream(limits).forEach(each -> each.take(waiting.get(item)));
+      remove(item);
+    });
     return next;
   }
 
   private Optional<T> choose(Lanes<ClusterKey, Set<T>> clusters, Limit... limits) {
-    return clusters.offerTurn(
-        (key, items) ->
-            Arrays.stream(limits).allMatch(each -> each.admitsCluster(key))
-                ? Optional.of(items.iterator().next())
-                : Optional.empty());
+    return clusters.offerTurn((key, items) ->
+        Arrays.stream(limits).allMatch(each -> each.admitsCluster(key))
+            ? Optional.of(items.iterator().next())
+            : Optional.empty());
   }
 
   /** Removes a value. Answers whether it waited. */

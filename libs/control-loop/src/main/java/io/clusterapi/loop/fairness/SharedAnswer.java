@@ -20,13 +20,12 @@ public final class SharedAnswer {
     AtomicReference<Uni<T>> waiting = new AtomicReference<>(call);
     CompletableFuture<T> answer = new CompletableFuture<>();
     return Uni.createFrom()
-        .context(
-            context -> {
-              Uni<T> first = waiting.getAndSet(null);
-              if (first != null) {
-                first.subscribe().with(context, answer::complete, answer::completeExceptionally);
-              }
-              return Uni.createFrom().completionStage(answer.copy());
-            });
+        .context(context -> {
+          Uni<T> first = waiting.getAndSet(null);
+          if (first != null) {
+            first.subscribe().with(context, answer::complete, answer::completeExceptionally);
+          }
+          return Uni.createFrom().completionStage(answer.copy());
+        });
   }
 }

@@ -36,13 +36,12 @@ final class HiddenChanges {
     Map<String, JsonNode> later = FieldPaths.children(after, before);
     JsonNode missing = MissingNode.getInstance();
     FieldPaths.children(redacted, before)
-        .forEach(
-            (step, child) ->
-                collect(
-                    path + step,
-                    earlier.getOrDefault(step, missing),
-                    later.getOrDefault(step, missing),
-                    child,
-                    paths));
+        .forEach((step, child) ->
+            collect(
+                path + step,
+                earlier.getOrDefault(step, missing),
+                later.getOrDefault(step, missing),
+                child,
+                paths));
   }
 }

@@ -174,9 +174,7 @@ public class Announcements {
 
   private void pass(PGNotification[] heard) {
     for (PGNotification notification : heard) {
-      listeners
-          .getOrDefault(notification.getName(), _ -> {})
-          .accept(notification.getParameter());
+      listeners.getOrDefault(notification.getName(), _ -> {}).accept(notification.getParameter());
     }
   }
 }

@@ -49,13 +49,12 @@ final class LockLease {
       return Uni.createFrom().voidItem();
     }
     return Uni.createFrom()
-        .<Void>emitter(
-            emitter -> {
-              waiting.add(emitter);
-              if (isValid()) {
-                wake();
-              }
-            })
+        .<Void>emitter(emitter -> {
+          waiting.add(emitter);
+          if (isValid()) {
+            wake();
+          }
+        })
         .emitOn(Infrastructure.getDefaultWorkerPool());
   }
 

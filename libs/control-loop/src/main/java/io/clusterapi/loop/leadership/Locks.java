@@ -393,11 +393,10 @@ public class Locks {
     if (!draining.isEmpty()) {
       ending.addAll(draining);
       work.end(draining)
-          .thenRun(
-              () -> {
-                idle.addAll(draining);
-                wake();
-              });
+          .thenRun(() -> {
+            idle.addAll(draining);
+            wake();
+          });
     }
     for (Integer number = idle.poll(); number != null; number = idle.poll()) {
       ownership.drop(number);

@@ -229,12 +229,11 @@ public class Ownership {
 
   Set<Integer> in(Phase phase) {
     Set<Integer> found = new TreeSet<>();
-    claims.forEach(
-        (number, claim) -> {
-          if (claim.phase() == phase) {
-            found.add(number);
-          }
-        });
+    claims.forEach((number, claim) -> {
+      if (claim.phase() == phase) {
+        found.add(number);
+      }
+    });
     return found;
   }
 

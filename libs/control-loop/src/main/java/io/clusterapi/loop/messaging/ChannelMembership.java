@@ -72,10 +72,9 @@ class ChannelMembership {
   private void leave(ReactiveKafkaConsumer<?, ?> channel, Runnable back) {
     BooleanSupplier cutOff = () -> !stopped && ownership.isCutOff(Duration.ZERO);
     channel
-        .runOnPollingThread(
-            consumer -> {
-              stayAway(consumer, channel.getRebalanceListener(), cutOff);
-            })
+        .runOnPollingThread(consumer -> {
+          stayAway(consumer, channel.getRebalanceListener(), cutOff);
+        })
         .eventually(back)
         .subscribe()
         .with(

@@ -100,9 +100,7 @@ public class Channels {
   /** The topics of each consumer group that planners depend on. */
   Map<String, Set<Topic>> topics() {
     Map<String, Set<Topic>> topics = new HashMap<>();
-    topics
-        .computeIfAbsent(statesGroup(), _ -> new HashSet<>())
-        .addAll(definition.subscriptions());
+    topics.computeIfAbsent(statesGroup(), _ -> new HashSet<>()).addAll(definition.subscriptions());
     topics
         .computeIfAbsent(commandsGroup(), _ -> new HashSet<>())
         .addAll(definition.commandTopics());

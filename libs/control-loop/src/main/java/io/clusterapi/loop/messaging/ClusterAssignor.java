@@ -38,15 +38,14 @@ public final class ClusterAssignor implements ConsumerPartitionAssignor {
             .max(Integer::compare)
             .orElse(0);
     List<PartitionShares.Member> members = new ArrayList<>();
-    subscriptions.forEach(
-        (id, subscription) ->
-            members.add(
-                new PartitionShares.Member(
-                    id,
-                    subscription.generationId().orElse(-1),
-                    subscription.ownedPartitions().stream()
-                        .map(TopicPartition::partition)
-                        .collect(Collectors.toSet()))));
+    subscriptions.forEach((id, subscription) ->
+        members.add(
+            new PartitionShares.Member(
+                id,
+                subscription.generationId().orElse(-1),
+                subscription.ownedPartitions().stream()
+                    .map(TopicPartition::partition)
+                    .collect(Collectors.toSet()))));
     Map<String, Assignment> assignments = new HashMap<>();
     PartitionShares.divide(members, partitions)
         .forEach((id, share) -> assignments.put(id, assign(subscriptions.get(id).topics(), share)));

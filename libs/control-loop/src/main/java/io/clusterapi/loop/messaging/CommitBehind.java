@@ -130,15 +130,14 @@ class CommitBehind implements KafkaCommitHandler.Factory {
     }
 
     private Uni<Set<TopicPartition>> rewind(Map<TopicPartition, Boolean> toStart) {
-      return consumer.runOnPollingThread(
-          inKafka -> {
-            Consumer<?, ?> client = PrefixedClients.view(inKafka, prefix);
-            Set<TopicPartition> own = new HashSet<>(client.assignment());
-            own.retainAll(toStart.keySet());
-            forget(own.stream().map(prefix::add).toList());
-            ConsumerRewinds.seek(client, client, own, toStart);
-            return own;
-          });
+      return consumer.runOnPollingThread(inKafka -> {
+        Consumer<?, ?> client = PrefixedClients.view(inKafka, prefix);
+        Set<TopicPartition> own = new HashSet<>(client.assignment());
+        own.retainAll(toStart.keySet());
+        forget(own.stream().map(prefix::add).toList());
+        ConsumerRewinds.seek(client, client, own, toStart);
+        return own;
+      });
     }
 
     private synchronized void forget(Collection<TopicPartition> partitions) {

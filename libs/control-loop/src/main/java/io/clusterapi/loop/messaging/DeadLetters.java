@@ -67,29 +67,27 @@ public class DeadLetters {
         DeadLetterHeaders.of(record, TextRedaction.redact(String.valueOf(reason)), prefix);
     return put(target, record, record.value(), headers)
         .onFailure(failure -> Relay.isRefused(failure) && record.value() != null)
-        .recoverWithUni(
-            failure -> {
-              header(
-                  headers,
-                  "dead-letter-left-out",
-                  "%d bytes: %s".formatted(record.value().length, failure.getMessage()));
-              return put(target, record, null, headers);
-            });
+        .recoverWithUni(failure -> {
+          header(
+              headers,
+              "dead-letter-left-out",
+              "%d bytes: %s".formatted(record.value().length, failure.getMessage()));
+          return put(target, record, null, headers);
+        });
   }
 
   private Uni<Void> put(
       String target, ConsumerRecord<String, byte[]> record, byte[] value, RecordHeaders headers) {
     return Uni.createFrom()
-        .deferred(
-            () ->
-                emitter.sendMessage(
-                    Message.of(value)
-                        .addMetadata(
-                            OutgoingKafkaRecordMetadata.<String>builder()
-                                .withTopic(target)
-                                .withKey(record.key())
-                                .withHeaders(headers)
-                                .build())))
+        .deferred(() ->
+            emitter.sendMessage(
+                Message.of(value)
+                    .addMetadata(
+                        OutgoingKafkaRecordMetadata.<String>builder()
+                            .withTopic(target)
+                            .withKey(record.key())
+                            .withHeaders(headers)
+                            .build())))
         .onFailure(failure -> !Relay.isRefused(failure))
         .retry()
         .withBackOff(Duration.ofMillis(100), Duration.ofSeconds(5))

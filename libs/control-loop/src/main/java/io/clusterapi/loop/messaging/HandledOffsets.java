@@ -57,14 +57,13 @@ final class HandledOffsets {
 
   /** A batch that failed holds its partition's offset back. */
   private void advance() {
-    batches.forEach(
-        (partition, open) -> {
-          while (!open.isEmpty()
-              && open.peek().work().isDone()
-              && !open.peek().work().isCompletedExceptionally()) {
-            handled.put(partition, new OffsetAndMetadata(open.poll().next()));
-          }
-        });
+    batches.forEach((partition, open) -> {
+      while (!open.isEmpty()
+          && open.peek().work().isDone()
+          && !open.peek().work().isCompletedExceptionally()) {
+        handled.put(partition, new OffsetAndMetadata(open.poll().next()));
+      }
+    });
     batches.values().removeIf(Deque::isEmpty);
   }
 }

@@ -274,12 +274,11 @@ public class HistoryRelay implements HealthIndicator {
                         .withHeaders(headers)
                         .build()))
         .onFailure(Relay::isRefused)
-        .recoverWithItem(
-            refusal -> {
-              LOG.errorf(
-                  "Kafka rejected a change to %s, so the change is missing from the history: %s",
-                  key, refusal.getMessage());
-              return null;
-            });
+        .recoverWithItem(refusal -> {
+          LOG.errorf(
+              "Kafka rejected a change to %s, so the change is missing from the history: %s",
+              key, refusal.getMessage());
+          return null;
+        });
   }
 }

@@ -93,13 +93,12 @@ final class LateRecords {
    */
   List<Checkpoint> checkpoints(Map<TopicPartition, Long> next, long newest) {
     return next.keySet().stream()
-        .map(
-            one ->
-                new Checkpoint(
-                    one.topic(),
-                    one.partition(),
-                    next.get(one),
-                    Math.min(newest, highest.getOrDefault(one, 0L))))
+        .map(one ->
+            new Checkpoint(
+                one.topic(),
+                one.partition(),
+                next.get(one),
+                Math.min(newest, highest.getOrDefault(one, 0L))))
         .toList();
   }
 }

@@ -82,22 +82,21 @@ public final class Metas {
       return List.of();
     }
     return conditions.stream()
-        .map(
-            condition ->
-                Condition.newBuilder()
-                    .setType(condition.getType())
-                    .setStatus(status(condition.getStatus()))
-                    .setReason(condition.getReason() == null ? "" : condition.getReason())
-                    .setMessage(condition.getMessage() == null ? "" : condition.getMessage())
-                    .setLastTransitionTime(
-                        condition.getLastTransitionTime() == null
-                            ? Instant.EPOCH
-                            : Instant.parse(condition.getLastTransitionTime()))
-                    .setObservedGeneration(
-                        condition.getObservedGeneration() == null
-                            ? 0
-                            : condition.getObservedGeneration())
-                    .build())
+        .map(condition ->
+            Condition.newBuilder()
+                .setType(condition.getType())
+                .setStatus(status(condition.getStatus()))
+                .setReason(condition.getReason() == null ? "" : condition.getReason())
+                .setMessage(condition.getMessage() == null ? "" : condition.getMessage())
+                .setLastTransitionTime(
+                    condition.getLastTransitionTime() == null
+                        ? Instant.EPOCH
+                        : Instant.parse(condition.getLastTransitionTime()))
+                .setObservedGeneration(
+                    condition.getObservedGeneration() == null
+                        ? 0
+                        : condition.getObservedGeneration())
+                .build())
         .toList();
   }
 

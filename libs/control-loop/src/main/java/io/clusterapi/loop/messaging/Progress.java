@@ -82,13 +82,12 @@ public final class Progress {
     expect();
     try {
       return call.get()
-          .whenComplete(
-              (_, failure) -> {
-                advance(() -> false);
-                if (failure != null) {
-                  fail(failure);
-                }
-              });
+          .whenComplete((_, failure) -> {
+            advance(() -> false);
+            if (failure != null) {
+              fail(failure);
+            }
+          });
     } catch (RuntimeException e) {
       fail(e);
       throw e;

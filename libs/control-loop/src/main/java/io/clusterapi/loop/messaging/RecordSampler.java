@@ -122,11 +122,10 @@ public class RecordSampler {
     saveAt = System.nanoTime() + SAVE_DELAY.toNanos();
     return statement
         .apply(taken.values())
-        .invoke(
-            () -> {
-              forget(taken);
-              done.complete(null);
-            })
+        .invoke(() -> {
+          forget(taken);
+          done.complete(null);
+        })
         .onFailure()
         .invoke(done::completeExceptionally)
         .onCancellation()

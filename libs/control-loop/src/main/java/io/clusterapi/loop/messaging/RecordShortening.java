@@ -135,10 +135,7 @@ final class RecordShortening {
   private static Stream<Field> listFields(SpecificRecord record) {
     return record.getSchema().getFields().stream()
         .map(field -> new Field(record, field))
-        .flatMap(
-            field ->
-                field.value() instanceof SpecificRecord nested
-                    ? listFields(nested)
-                    : Stream.of(field));
+        .flatMap(field ->
+            field.value() instanceof SpecificRecord nested ? listFields(nested) : Stream.of(field));
   }
 }

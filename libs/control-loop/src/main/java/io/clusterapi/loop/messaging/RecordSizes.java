@@ -64,12 +64,11 @@ public final class RecordSizes {
     return measure(kind, object).entrySet().stream()
         .filter(size -> size.getValue() > Math.max(LIMIT, former.getOrDefault(size.getKey(), 0)))
         .findFirst()
-        .map(
-            size ->
-                new Excess(
-                    size.getKey(),
-                    size.getValue(),
-                    LargeFields.findCause(object, rest -> measure(kind, rest).get(size.getKey()))));
+        .map(size ->
+            new Excess(
+                size.getKey(),
+                size.getValue(),
+                LargeFields.findCause(object, rest -> measure(kind, rest).get(size.getKey()))));
   }
 
   /** A command or a state of these effects that exceeds the limit. */

@@ -140,11 +140,10 @@ public class Relay implements HealthIndicator {
     progress.expect();
     topics
         .done()
-        .thenRun(
-            () -> {
-              journal.onAppend(this::wake);
-              wake();
-            });
+        .thenRun(() -> {
+          journal.onAppend(this::wake);
+          wake();
+        });
   }
 
   /**
@@ -204,29 +203,27 @@ public class Relay implements HealthIndicator {
 
   /** Publishes the current state of these keys between two chunks, where their record is stale. */
   Uni<Void> correct(List<LateRecords.Late> late) {
-    return betweenChunks(
-        () ->
-            rows.current(late.stream().map(LateRecords.Late::place).toList(), sent)
-                .chain(current -> sendAll(findCorrections(late, current))));
+    return betweenChunks(() ->
+        rows.current(late.stream().map(LateRecords.Late::place).toList(), sent)
+            .chain(current -> sendAll(findCorrections(late, current))));
   }
 
   /** Runs a task while no chunk is under way. Its failure does not hold up the journal. */
   <T> Uni<T> betweenChunks(Supplier<Uni<? extends T>> task) {
     return Uni.createFrom()
-        .emitter(
-            done -> {
-              Uni<?> queued =
-                  Uni.createFrom()
-                      .<T>deferred(task)
-                      .invoke(done::complete)
-                      .onFailure()
-                      .invoke(done::fail)
-                      .onFailure()
-                      .recoverWithNull();
-              done.onTermination(() -> tasks.remove(queued));
-              tasks.add(queued);
-              wake();
-            });
+        .emitter(done -> {
+          Uni<?> queued =
+              Uni.createFrom()
+                  .<T>deferred(task)
+                  .invoke(done::complete)
+                  .onFailure()
+                  .invoke(done::fail)
+                  .onFailure()
+                  .recoverWithNull();
+          done.onTermination(() -> tasks.remove(queued));
+          tasks.add(queued);
+          wake();
+        });
   }
 
   private Uni<Void> runTask() {
@@ -257,13 +254,12 @@ public class Relay implements HealthIndicator {
         .held()
         .chain(() -> journal.stored(sent, CHUNK))
         .map(entries -> entries.stream().filter(entry -> entry.revision() <= revision).toList())
-        .chain(
-            entries ->
-                entries.isEmpty()
-                    ? Uni.createFrom().voidItem()
-                    : publish(entries)
-                        .invoke(() -> moveBehind(entries))
-                        .chain(() -> publishUpTo(revision)));
+        .chain(entries ->
+            entries.isEmpty()
+                ? Uni.createFrom().voidItem()
+                : publish(entries)
+                    .invoke(() -> moveBehind(entries))
+                    .chain(() -> publishUpTo(revision)));
   }
 
   private void moveBehind(List<JournalEntry> entries) {
@@ -296,12 +292,10 @@ public class Relay implements HealthIndicator {
   Uni<Void> sendAll(List<Outgoing> records) {
     return topics
         .findAbsent(records.stream().map(Outgoing::topic).collect(Collectors.toSet()))
-        .chain(
-            absent -> {
-              absent.forEach(sampler::noteWithheld);
-              return sendEach(
-                  records.stream().filter(one -> !absent.contains(one.topic())).toList());
-            });
+        .chain(absent -> {
+          absent.forEach(sampler::noteWithheld);
+          return sendEach(records.stream().filter(one -> !absent.contains(one.topic())).toList());
+        });
   }
 
   private Uni<Void> sendEach(List<Outgoing> records) {

@@ -156,9 +156,8 @@ public class ReplicaConsumer implements HealthIndicator {
 
   private void poll(GroupMember member) {
     Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    rewinds.register(
-        toStart ->
-            Uni.createFrom().item(() -> member.rewind(toStart)).runSubscriptionOn(tasks::add));
+    rewinds.register(toStart ->
+        Uni.createFrom().item(() -> member.rewind(toStart)).runSubscriptionOn(tasks::add));
     // The first calls of a cold client may time out.
     long warnFrom = System.nanoTime() + WARN_EVERY.toNanos();
     while (!stopped) {

@@ -66,9 +66,8 @@ public class Republisher {
     // The same table has the states that the service has received.
     this.observationTopics =
         Topics.ALL.stream()
-            .filter(
-                topic ->
-                    topic.kind() == Topic.Kind.STATE && !definition.subscriptions().contains(topic))
+            .filter(topic ->
+                topic.kind() == Topic.Kind.STATE && !definition.subscriptions().contains(topic))
             .map(Topic::name)
             .collect(Collectors.toSet());
   }
@@ -106,12 +105,11 @@ public class Republisher {
     return published
         .current(keys, Long.MAX_VALUE)
         .call(current -> relay.publishUpTo(newestOf(current)))
-        .chain(
-            current ->
-                relay.sendAll(
-                    removals.stream()
-                        .flatMap(one -> factory.repeatRemoval(one, current).stream())
-                        .toList()));
+        .chain(current ->
+            relay.sendAll(
+                removals.stream()
+                    .flatMap(one -> factory.repeatRemoval(one, current).stream())
+                    .toList()));
   }
 
   /** Ends the states whose tombstones are too old for the store, as on a broker from a backup. */
@@ -155,16 +153,15 @@ public class Republisher {
   private void track(
       ConsumerRecord<String, byte[]> record, Map<TopicKey, Long> live, Map<TopicKey, Long> absent) {
     LateRecords.parse(record)
-        .ifPresent(
-            last -> {
-              live.remove(last.place());
-              absent.remove(last.place());
-              if (!last.tombstone()
-                  && source.equals(CloudEvents.text(record.headers(), "ce_source"))
-                  && !filter.isOfTwin(record)) {
-                live.put(last.place(), last.revision());
-              }
-            });
+        .ifPresent(last -> {
+          live.remove(last.place());
+          absent.remove(last.place());
+          if (!last.tombstone()
+              && source.equals(CloudEvents.text(record.headers(), "ce_source"))
+              && !filter.isOfTwin(record)) {
+            live.put(last.place(), last.revision());
+          }
+        });
   }
 
   private static long newestOf(List<JournalEntry> entries) {

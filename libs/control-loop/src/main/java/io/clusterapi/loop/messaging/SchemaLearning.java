@@ -49,9 +49,8 @@ public class SchemaLearning {
         .chain(() -> fetch(KnownSchemas.OF_PROCESS.findMissing(values)))
         .chain(table::keep)
         .onFailure()
-        .invoke(
-            failure ->
-                LOG.warnf("waiting for the schemas of Kafka records: %s", failure.getMessage()))
+        .invoke(failure ->
+            LOG.warnf("waiting for the schemas of Kafka records: %s", failure.getMessage()))
         .onFailure()
         .retry()
         .withBackOff(Duration.ofMillis(200), Duration.ofSeconds(5))
@@ -65,12 +64,9 @@ public class SchemaLearning {
     return Uni.createFrom()
         .item(Unchecked.supplier(() -> topic.find(missing, PATIENCE)))
         .runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
-        .invoke(
-            found ->
-                found.forEach(
-                    (fingerprint, schema) ->
-                        LOG.infof(
-                            "loaded Avro schema %016x for record type %s",
-                            fingerprint, schema.getName())));
+        .invoke(found ->
+            found.forEach((fingerprint, schema) ->
+                LOG.infof(
+                    "loaded Avro schema %016x for record type %s", fingerprint, schema.getName())));
   }
 }

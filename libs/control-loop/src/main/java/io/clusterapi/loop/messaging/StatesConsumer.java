@@ -109,12 +109,9 @@ public class StatesConsumer implements HealthIndicator {
     ConsumerRecords<String, byte[]> records = batch.getPayload();
     return learn(records)
         .subscribeAsCompletionStage()
-        .thenCompose(
-            _ ->
-                acknowledged.take(
-                    batch,
-                    records.count(),
-                    take(records, acknowledged.hasRoomFor(records.count()))));
+        .thenCompose(_ ->
+            acknowledged.take(
+                batch, records.count(), take(records, acknowledged.hasRoomFor(records.count()))));
   }
 
   /** Stores a batch at once. An active replica reads the next one only afterwards. */
@@ -208,15 +205,14 @@ public class StatesConsumer implements HealthIndicator {
         .invoke(queue::views)
         .replaceWithVoid()
         .onFailure(Refusals::isRefused)
-        .recoverWithUni(
-            failure -> {
-              if (batch.size() == 1) {
-                return deadLetters.send(batch.getFirst().record(), failure.getMessage());
-              }
-              int half = batch.size() / 2;
-              return store(batch.subList(0, half))
-                  .chain(() -> store(batch.subList(half, batch.size())));
-            });
+        .recoverWithUni(failure -> {
+          if (batch.size() == 1) {
+            return deadLetters.send(batch.getFirst().record(), failure.getMessage());
+          }
+          int half = batch.size() / 2;
+          return store(batch.subList(0, half))
+              .chain(() -> store(batch.subList(half, batch.size())));
+        });
   }
 
   private ReceivedState read(ConsumerRecord<String, byte[]> record) {

@@ -86,11 +86,10 @@ public class TopicCheck {
     return rows.journalTopics()
         .invoke(topics::addAll)
         .chain(rows::checkpoints)
-        .invoke(
-            stored -> {
-              stored.forEach(checkpoint -> topics.add(checkpoint.topic()));
-              checkpoints = stored;
-            });
+        .invoke(stored -> {
+          stored.forEach(checkpoint -> topics.add(checkpoint.topic()));
+          checkpoints = stored;
+        });
   }
 
   /** Blocks. Answers the pause before the next check. */

@@ -166,8 +166,7 @@ public class TopicSetup {
     return Uni.createFrom()
         .item(() -> doubtful.stream().filter(topic -> !exists(topic)).collect(Collectors.toSet()))
         .runSubscriptionOn(OWN_THREAD)
-        .emitOn(
-            caller == null ? Runnable::run : work -> caller.runOnContext(_ -> work.run()));
+        .emitOn(caller == null ? Runnable::run : work -> caller.runOnContext(_ -> work.run()));
   }
 
   /** Blocks. */
@@ -224,20 +223,19 @@ public class TopicSetup {
   private void again(Duration timeout, BooleanSupplier leads) {
     Executor later =
         CompletableFuture.delayedExecutor(AGAIN.toMillis(), TimeUnit.MILLISECONDS, OWN_THREAD);
-    later.execute(
-        () -> {
-          if (stopped) {
-            return;
-          }
-          try {
-            attempt(timeout, leads);
-          } catch (WrongSetting e) {
-            LOG.error(e.getMessage());
-            Quarkus.asyncExit(1);
-          } catch (TimeoutException _) {
-            again(timeout, leads);
-          }
-        });
+    later.execute(() -> {
+      if (stopped) {
+        return;
+      }
+      try {
+        attempt(timeout, leads);
+      } catch (WrongSetting e) {
+        LOG.error(e.getMessage());
+        Quarkus.asyncExit(1);
+      } catch (TimeoutException _) {
+        again(timeout, leads);
+      }
+    });
   }
 
   @PreDestroy

@@ -30,12 +30,11 @@ final class Moments {
 
   synchronized String open() {
     Map.copyOf(open)
-        .forEach(
-            (moment, one) -> {
-              if (System.nanoTime() - one.usedAt() > UNUSED.toNanos()) {
-                close(moment);
-              }
-            });
+        .forEach((moment, one) -> {
+          if (System.nanoTime() - one.usedAt() > UNUSED.toNanos()) {
+            close(moment);
+          }
+        });
     if (open.size() == MOST) {
       throw new MoveRefused(
           "too many backups (%d) are still running or were interrupted: try again in %d minutes"

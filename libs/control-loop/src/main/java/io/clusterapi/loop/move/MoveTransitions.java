@@ -133,11 +133,10 @@ final class MoveTransitions {
       Function<HasMetadata, Optional<StoredResource>> stored,
       Instant now) {
     Transition transition = empty();
-    writes.forEach(
-        write ->
-            transition
-                .resources()
-                .add(adopting(write, stored.apply(write.object()).orElse(null), now)));
+    writes.forEach(write ->
+        transition
+            .resources()
+            .add(adopting(write, stored.apply(write.object()).orElse(null), now)));
     return transition;
   }
 

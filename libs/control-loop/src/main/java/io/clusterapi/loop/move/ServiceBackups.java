@@ -145,10 +145,9 @@ class ServiceBackups implements BackupParticipant {
   private static <T> T read(Uni<T> query) {
     return get(
         query
-            .onFailure(
-                failure ->
-                    failure instanceof PgException refusal
-                        && NO_SNAPSHOT.contains(refusal.getSqlState()))
+            .onFailure(failure ->
+                failure instanceof PgException refusal
+                    && NO_SNAPSHOT.contains(refusal.getSqlState()))
             .transform(_ -> Moments.ended()));
   }
 
@@ -170,14 +169,11 @@ class ServiceBackups implements BackupParticipant {
         List.of(id, cluster),
         () ->
             findObjection(cluster)
-                .map(
-                    why ->
-                        ClusterComparison.of(
-                            List.of(new Difference(Difference.Type.UNCHECKED, why))))
-                .orElseGet(
-                    () ->
-                        surveys.compare(
-                            new ClusterKey(cluster.namespace(), cluster.name()), asksCloud)));
+                .map(why ->
+                    ClusterComparison.of(List.of(new Difference(Difference.Type.UNCHECKED, why))))
+                .orElseGet(() ->
+                    surveys.compare(
+                        new ClusterKey(cluster.namespace(), cluster.name()), asksCloud)));
   }
 
   private Optional<String> findObjection(ClusterName cluster) {
@@ -242,9 +238,8 @@ class ServiceBackups implements BackupParticipant {
     Set<ClusterName> superseded = new HashSet<>();
     listeners.forEach(listener -> superseded.addAll(listener.findSuperseded()));
     return get(moves.held()).stream()
-        .map(
-            one ->
-                new HeldCluster(one.cluster(), one.reasons(), superseded.contains(one.cluster())))
+        .map(one ->
+            new HeldCluster(one.cluster(), one.reasons(), superseded.contains(one.cluster())))
         .toList();
   }
 

@@ -138,11 +138,10 @@ class Surveys {
             (ObjectNode) item.content(), Kinds.findByArgument(entry.kind()).orElseThrow().type());
     for (MachineForecast<?> forecast : definition.forecasts()) {
       run(forecast, object, snapshot)
-          .forEach(
-              change ->
-                  result
-                      .findings()
-                      .add(new Finding(entry.key(), true, describe(change) + LET_UPSTREAM)));
+          .forEach(change ->
+              result
+                  .findings()
+                  .add(new Finding(entry.key(), true, describe(change) + LET_UPSTREAM)));
     }
     for (Surveyor surveyor : surveyors) {
       Surveyor.Survey survey = surveyor.survey(object, snapshot);

@@ -107,13 +107,12 @@ public class RecordFilter implements HealthIndicator {
         .retry()
         .withBackOff(Duration.ofMillis(100), Duration.ofSeconds(2))
         .indefinitely()
-        .invoke(
-            () -> {
-              if (lookedUp.size() > MOST_SENDERS) {
-                lookedUp.clear();
-              }
-              lookedUp.addAll(senders);
-            });
+        .invoke(() -> {
+          if (lookedUp.size() > MOST_SENDERS) {
+            lookedUp.clear();
+          }
+          lookedUp.addAll(senders);
+        });
   }
 
   /** Whether a consumer may act on a record that has passed {@link #learn}. */

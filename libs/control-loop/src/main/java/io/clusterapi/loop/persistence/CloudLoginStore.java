@@ -28,12 +28,11 @@ public class CloudLoginStore implements LoginLog {
             "select id from inbox where taken_at > now() - interval '4 hours'"
                 + " and starts_with(id, $1)")
         .execute(Tuple.of(prefix(account)))
-        .map(
-            rows -> {
-              List<LoginTry> tries = new ArrayList<>();
-              rows.forEach(row -> tries.add(parse(row.getString(0))));
-              return tries;
-            });
+        .map(rows -> {
+          List<LoginTry> tries = new ArrayList<>();
+          rows.forEach(row -> tries.add(parse(row.getString(0))));
+          return tries;
+        });
   }
 
   @Override
@@ -54,16 +53,15 @@ public class CloudLoginStore implements LoginLog {
 
   private static String[] ids(String account, List<LoginTry> tries) {
     return tries.stream()
-        .map(
-            one ->
-                prefix(account)
-                    + String.join(
-                        " ",
-                        one.id(),
-                        one.mark(),
-                        Long.toString(one.at().toEpochMilli()),
-                        Boolean.toString(one.refused()),
-                        one.tenant()))
+        .map(one ->
+            prefix(account)
+                + String.join(
+                    " ",
+                    one.id(),
+                    one.mark(),
+                    Long.toString(one.at().toEpochMilli()),
+                    Boolean.toString(one.refused()),
+                    one.tenant()))
         .toArray(String[]::new);
   }
 

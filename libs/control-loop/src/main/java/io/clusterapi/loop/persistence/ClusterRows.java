@@ -52,7 +52,8 @@ public class ClusterRows {
         union all select namespace, cluster, null, age(xmin), false from view
         union all select namespace, cluster, null, age(xmin), true from operation
         union all select namespace, cluster, null, age(xmin), true from gone_owner) as stored
-      group by 1, 2 order by cluster <> '', min(revision), 1, 2""";
+      group by 1, 2 order by cluster <> '', min(revision), 1, 2\
+      """;
 
   private final Pool pool;
   private final Sessions sessions;
@@ -108,18 +109,16 @@ public class ClusterRows {
   /** Reads one cluster, without the kinds that the service does not plan with. */
   public Uni<Rows> read(ClusterKey key, Set<String> leftOut) {
     return readObjects(key, leftOut)
-        .chain(
-            objects -> {
-              Row first = objects.iterator().next();
-              Uni<List<OperationIntent>> begun =
-                  first.getBoolean("has_operations")
-                      ? readOperations(key)
-                      : Uni.createFrom().item(List.of());
-              return readViews(key)
-                  .chain(
-                      views ->
-                          begun.map(operations -> rows(key, leftOut, objects, views, operations)));
-            })
+        .chain(objects -> {
+          Row first = objects.iterator().next();
+          Uni<List<OperationIntent>> begun =
+              first.getBoolean("has_operations")
+                  ? readOperations(key)
+                  : Uni.createFrom().item(List.of());
+          return readViews(key)
+              .chain(
+                  views -> begun.map(operations -> rows(key, leftOut, objects, views, operations)));
+        })
         .plug(sessions::inTurn);
   }
 
@@ -161,20 +160,18 @@ public class ClusterRows {
                 + (key.isShared() ? "" : " and cluster = $3"))
         .execute(key.isShared() ? values : values.addString(key.cluster()))
         .call(new SchemaTable(pool)::learnPayloads)
-        .map(
-            rows -> {
-              List<ViewRow> views = new ArrayList<>();
-              rows.forEach(row -> view(row, views));
-              return views.stream().map(view -> (ClusterDesired) view.state()).toList();
-            });
+        .map(rows -> {
+          List<ViewRow> views = new ArrayList<>();
+          rows.forEach(row -> view(row, views));
+          return views.stream().map(view -> (ClusterDesired) view.state()).toList();
+        });
   }
 
   private Uni<List<OperationIntent>> readOperations(ClusterKey key) {
     return sessions
-        .read(
-            () ->
-                OperationEntity.<OperationEntity>list(
-                    "namespace = ?1 and cluster = ?2", key.namespace(), key.cluster()))
+        .read(() ->
+            OperationEntity.<OperationEntity>list(
+                "namespace = ?1 and cluster = ?2", key.namespace(), key.cluster()))
         .map(rows -> rows.stream().map(OperationEntity::toIntent).toList());
   }
 
@@ -226,12 +223,11 @@ public class ClusterRows {
                 + " union all select namespace, cluster, null from gone_owner) as stored"
                 + " group by 1, 2 order by cluster <> '', min(revision), 1, 2")
         .execute()
-        .map(
-            rows -> {
-              Set<ClusterKey> keys = new LinkedHashSet<>();
-              rows.forEach(row -> keys.add(new ClusterKey(row.getString(0), row.getString(1))));
-              return keys;
-            });
+        .map(rows -> {
+          Set<ClusterKey> keys = new LinkedHashSet<>();
+          rows.forEach(row -> keys.add(new ClusterKey(row.getString(0), row.getString(1))));
+          return keys;
+        });
   }
 
   /** The keys of the stored shared objects and states. The indexes answer this. */
@@ -242,28 +238,26 @@ public class ClusterRows {
                 + " union select namespace from operation where cluster = ''"
                 + " union select namespace from gone_owner where cluster = '' order by 1")
         .execute()
-        .map(
-            rows -> {
-              List<ClusterKey> keys = new ArrayList<>();
-              rows.forEach(row -> keys.add(ClusterKey.shared(row.getString(0))));
-              return keys;
-            });
+        .map(rows -> {
+          List<ClusterKey> keys = new ArrayList<>();
+          rows.forEach(row -> keys.add(ClusterKey.shared(row.getString(0))));
+          return keys;
+        });
   }
 
   /** Every cluster with stored state, in the order of {@link #keys}. */
   public Uni<List<Survey>> survey() {
     return pool.query(SURVEY)
         .execute()
-        .map(
-            rows -> {
-              List<Survey> clusters = new ArrayList<>();
-              for (Row row : rows) {
-                ClusterKey key = new ClusterKey(row.getString(0), row.getString(1));
-                clusters.add(
-                    new Survey(key, Boolean.TRUE.equals(row.getBoolean(2)), row.getInteger(3)));
-              }
-              return clusters;
-            });
+        .map(rows -> {
+          List<Survey> clusters = new ArrayList<>();
+          for (Row row : rows) {
+            ClusterKey key = new ClusterKey(row.getString(0), row.getString(1));
+            clusters.add(
+                new Survey(key, Boolean.TRUE.equals(row.getBoolean(2)), row.getInteger(3)));
+          }
+          return clusters;
+        });
   }
 
   private ObjectRow object(Row row) {

@@ -162,17 +162,16 @@ public class Commits {
   private Uni<List<JournalEntry>> submit(
       Transition transition, ClusterKey origin, boolean request) {
     return Uni.createFrom()
-        .emitter(
-            emitter -> {
-              synchronized (queue) {
-                queue.add(new Waiting(transition, origin, request, emitter));
-                if (busy) {
-                  return;
-                }
-                busy = true;
-              }
-              next();
-            });
+        .emitter(emitter -> {
+          synchronized (queue) {
+            queue.add(new Waiting(transition, origin, request, emitter));
+            if (busy) {
+              return;
+            }
+            busy = true;
+          }
+          next();
+        });
   }
 
   public void onCommit(Listener listener) {
@@ -306,11 +305,10 @@ public class Commits {
         .write(json, conditions)
         .onFailure(Refusals::storedNothing)
         .invoke(() -> mayBeStored.set(false))
-        .chain(
-            written ->
-                readOthers(written.base())
-                    .map(_ -> committed(batch, json, written.base()))
-                    .call(() -> readOthers(written.newest())))
+        .chain(written ->
+            readOthers(written.base())
+                .map(_ -> committed(batch, json, written.base()))
+                .call(() -> readOthers(written.newest())))
         .subscribe()
         .with(
             entries -> answer(batch, entries),

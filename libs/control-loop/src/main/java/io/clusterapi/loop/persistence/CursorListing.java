@@ -28,7 +28,8 @@ final class CursorListing implements Listing {
         select uid, namespace, name, cluster, revision,
           case when count(*) over () <= %d and sum(octet_length(object)) over () <= %d then object end as object
         from (select * from (%s) selected order by namespace, name limit %d) head
-      ) r on true order by r.namespace, r.name""";
+      ) r on true order by r.namespace, r.name\
+      """;
 
   /** Each row tells the size of the following rows, so that the next fetch fits into a part. */
   private static final String LARGE =
@@ -36,7 +37,8 @@ final class CursorListing implements Listing {
       select (select revision from clock) as newest, r.*,
         sum(octet_length(object)) over (sorted rows between 1 following and %d following) as many,
         sum(octet_length(object)) over (sorted rows between 1 following and %d following) as few
-      from (%s) r window sorted as (order by namespace, name) order by namespace, name""";
+      from (%s) r window sorted as (order by namespace, name) order by namespace, name\
+      """;
 
   private final Pool pool;
   private final HeldCursors cursors;
@@ -62,16 +64,15 @@ final class CursorListing implements Listing {
     long bytes = cursors.areAvailable() ? PART_BYTES : Long.MAX_VALUE;
     return pool.preparedQuery(SMALL.formatted(rows, bytes, select, rows + 1))
         .execute(values)
-        .map(
-            set -> {
-              Row first = set.iterator().next();
-              if (first.getString("uid") == null) {
-                return Optional.of(new Part(List.of(), first.getLong("newest"), true));
-              }
-              return first.getString("object") == null
-                  ? Optional.empty()
-                  : Optional.of(new Part(items(set), first.getLong("newest"), true));
-            });
+        .map(set -> {
+          Row first = set.iterator().next();
+          if (first.getString("uid") == null) {
+            return Optional.of(new Part(List.of(), first.getLong("newest"), true));
+          }
+          return first.getString("object") == null
+              ? Optional.empty()
+              : Optional.of(new Part(items(set), first.getLong("newest"), true));
+        });
   }
 
   @Override

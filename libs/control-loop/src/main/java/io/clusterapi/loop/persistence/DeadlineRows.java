@@ -27,7 +27,8 @@ public class DeadlineRows {
         select * from given g where epoch_second is not null and not exists (
           select from deadline_hint h
             where (h.namespace, h.cluster, h.epoch_second) = (g.namespace, g.cluster, g.epoch_second))
-        on conflict (namespace, cluster) do update set epoch_second = excluded.epoch_second""";
+        on conflict (namespace, cluster) do update set epoch_second = excluded.epoch_second\
+      """;
 
   private final Pool pool;
 
@@ -39,16 +40,15 @@ public class DeadlineRows {
   public Uni<Map<ClusterKey, Instant>> read() {
     return pool.query("select namespace, cluster, epoch_second from deadline_hint order by 3, 1, 2")
         .execute()
-        .map(
-            rows -> {
-              Map<ClusterKey, Instant> deadlines = new LinkedHashMap<>();
-              for (Row row : rows) {
-                deadlines.put(
-                    new ClusterKey(row.getString(0), row.getString(1)),
-                    Instant.ofEpochSecond(row.getLong(2)));
-              }
-              return deadlines;
-            });
+        .map(rows -> {
+          Map<ClusterKey, Instant> deadlines = new LinkedHashMap<>();
+          for (Row row : rows) {
+            deadlines.put(
+                new ClusterKey(row.getString(0), row.getString(1)),
+                Instant.ofEpochSecond(row.getLong(2)));
+          }
+          return deadlines;
+        });
   }
 
   /** Saves the deadlines of these clusters in one statement. A cluster without one has no row. */

@@ -111,11 +111,10 @@ public class FeatureLevel {
   public Uni<Void> set(int level) {
     return pool.preparedQuery("update compatibility set feature_level = $1")
         .execute(Tuple.of(level))
-        .invoke(
-            () -> {
-              notice(level);
-              LOG.infof("the feature level is %d", level);
-            })
+        .invoke(() -> {
+          notice(level);
+          LOG.infof("the feature level is %d", level);
+        })
         .replaceWithVoid();
   }
 
@@ -135,28 +134,26 @@ public class FeatureLevel {
     return pool.preparedQuery(
             "select uid, namespace, name, object from resource where kind = $1 and uid > $2 order by uid limit $3")
         .execute(Tuple.of(kind.toString(), afterUid, PAGE))
-        .chain(
-            rows -> {
-              String last = afterUid;
-              for (Row row : rows) {
-                last = row.getString("uid");
-                ObjectNode object = Journal.read(kind, row.getString("object"), seal);
-                features
-                    .findAdded(kind.kind(), object, Optional.empty())
-                    .filter(_ -> users.size() < MOST_USERS)
-                    .ifPresent(
-                        feature ->
-                            users.add(
-                                "%s %s/%s uses %s"
-                                    .formatted(
-                                        kind.kind(),
-                                        row.getString("namespace"),
-                                        row.getString("name"),
-                                        feature)));
-              }
-              return rows.size() < PAGE || users.size() == MOST_USERS
-                  ? Uni.createFrom().voidItem()
-                  : addUsers(features, kind, last, users);
-            });
+        .chain(rows -> {
+          String last = afterUid;
+          for (Row row : rows) {
+            last = row.getString("uid");
+            ObjectNode object = Journal.read(kind, row.getString("object"), seal);
+            features
+                .findAdded(kind.kind(), object, Optional.empty())
+                .filter(_ -> users.size() < MOST_USERS)
+                .ifPresent(feature ->
+                    users.add(
+                        "%s %s/%s uses %s"
+                            .formatted(
+                                kind.kind(),
+                                row.getString("namespace"),
+                                row.getString("name"),
+                                feature)));
+          }
+          return rows.size() < PAGE || users.size() == MOST_USERS
+              ? Uni.createFrom().voidItem()
+              : addUsers(features, kind, last, users);
+        });
   }
 }

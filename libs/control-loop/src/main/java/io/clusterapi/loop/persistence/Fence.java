@@ -126,20 +126,18 @@ public class Fence {
   /** Runs a client's write, or fails with {@link Moving}. */
   <T> Uni<T> admit(String namespace, Uni<T> write) {
     return Uni.createFrom()
-        .completionStage(
-            () -> {
-              CompletableFuture<Void> ended = enter(namespace);
-              // The write goes on when its client leaves.
-              return write
-                  .onTermination()
-                  .invoke(
-                      () -> {
-                        writes.remove(ended);
-                        ended.complete(null);
-                      })
-                  .subscribeAsCompletionStage()
-                  .copy();
-            });
+        .completionStage(() -> {
+          CompletableFuture<Void> ended = enter(namespace);
+          // The write goes on when its client leaves.
+          return write
+              .onTermination()
+              .invoke(() -> {
+                writes.remove(ended);
+                ended.complete(null);
+              })
+              .subscribeAsCompletionStage()
+              .copy();
+        });
   }
 
   private synchronized CompletableFuture<Void> enter(String namespace) {

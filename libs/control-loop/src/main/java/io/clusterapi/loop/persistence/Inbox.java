@@ -61,24 +61,22 @@ public class Inbox {
   public Uni<String> register(String id, String content, String record) {
     return pool.preparedQuery(REGISTER)
         .execute(Tuple.of("latest:" + id, "content:" + content, "record:" + record, "first:" + id))
-        .map(
-            rows ->
-                rows.size() == 0
-                    ? ""
-                    : "-"
-                        + ChronoUnit.MICROS.between(
-                            Instant.EPOCH, rows.iterator().next().getOffsetDateTime(0)));
+        .map(rows ->
+            rows.size() == 0
+                ? ""
+                : "-"
+                    + ChronoUnit.MICROS.between(
+                        Instant.EPOCH, rows.iterator().next().getOffsetDateTime(0)));
   }
 
   /** Answers which of these commands were already applied. */
   public Uni<Set<String>> taken(Collection<String> ids) {
     return pool.preparedQuery("select id from inbox where id = any ($1)")
         .execute(Tuple.of(ids.toArray(String[]::new)))
-        .map(
-            rows -> {
-              Set<String> taken = new HashSet<>();
-              rows.forEach(row -> taken.add(row.getString(0)));
-              return taken;
-            });
+        .map(rows -> {
+          Set<String> taken = new HashSet<>();
+          rows.forEach(row -> taken.add(row.getString(0)));
+          return taken;
+        });
   }
 }

@@ -194,9 +194,8 @@ public class Inventory {
             MoveEntry::cluster,
             MoveEntry::name,
             MoveEntry::uid)
-        .forEach(
-            column ->
-                columns.addArrayOfString(entries.stream().map(column).toArray(String[]::new)));
+        .forEach(column ->
+            columns.addArrayOfString(entries.stream().map(column).toArray(String[]::new)));
     return query(
         READ,
         columns,
@@ -240,11 +239,10 @@ public class Inventory {
     String enter =
         "set transaction isolation level repeatable read, read only; set transaction snapshot '%s'"
             .formatted(moment.replaceAll("[^0-9A-F-]", "_"));
-    return pool.withTransaction(
-        connection ->
-            connection
-                .query(enter)
-                .execute()
-                .chain(() -> connection.preparedQuery(statement).execute(values)));
+    return pool.withTransaction(connection ->
+        connection
+            .query(enter)
+            .execute()
+            .chain(() -> connection.preparedQuery(statement).execute(values)));
   }
 }

@@ -188,12 +188,11 @@ public class Journal {
             "select " + COLUMNS + " from journal where revision > $1 order by revision limit $2")
         .execute(Tuple.of(revision, limit))
         .call(new SchemaTable(pool)::learnPayloads)
-        .map(
-            rows -> {
-              List<JournalEntry> entries = new ArrayList<>(rows.size());
-              rows.forEach(row -> entries.add(entry(row, false)));
-              return entries;
-            });
+        .map(rows -> {
+          List<JournalEntry> entries = new ArrayList<>(rows.size());
+          rows.forEach(row -> entries.add(entry(row, false)));
+          return entries;
+        });
   }
 
   /**
@@ -209,12 +208,11 @@ public class Journal {
                 + " from journal j where revision > $1 and revision <= $2 order by revision")
         .execute(Tuple.of(after, Math.min(upTo, after + MISSED_AT_ONCE)))
         .call(new SchemaTable(pool)::learnPayloads)
-        .map(
-            rows -> {
-              List<JournalEntry> entries = new ArrayList<>(rows.size());
-              rows.forEach(row -> entries.add(entry(row, withPrevious)));
-              return entries;
-            });
+        .map(rows -> {
+          List<JournalEntry> entries = new ArrayList<>(rows.size());
+          rows.forEach(row -> entries.add(entry(row, withPrevious)));
+          return entries;
+        });
   }
 
   /** Packs the objects that were appended since the last call. For one thread. */
@@ -256,12 +254,11 @@ public class Journal {
                 + " select count(*)::int from gone")
         .execute(Tuple.of((int) age.toSeconds()))
         .map(rows -> rows.iterator().next().getInteger(0))
-        .call(
-            () ->
-                pool.query(
-                        "with commands as (delete from inbox where taken_at < clock_timestamp() - interval '15 days')"
-                            + " delete from tombstone where received_at < clock_timestamp() - interval '15 days'")
-                    .execute());
+        .call(() ->
+            pool.query(
+                    "with commands as (delete from inbox where taken_at < clock_timestamp() - interval '15 days')"
+                        + " delete from tombstone where received_at < clock_timestamp() - interval '15 days'")
+                .execute());
   }
 
   JournalEntry entry(Row row, boolean withPrevious) {

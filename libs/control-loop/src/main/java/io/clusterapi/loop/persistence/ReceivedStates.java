@@ -108,12 +108,11 @@ public class ReceivedStates {
     }
     AtomicBoolean unsure = new AtomicBoolean();
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              Uni<List<ReceivedState>> changes =
-                  replica.accept(states, argument.toString(), commits::follow);
-              return unsure.get() ? changes.chain(() -> held(states)) : changes;
-            })
+        .deferred(() -> {
+          Uni<List<ReceivedState>> changes =
+              replica.accept(states, argument.toString(), commits::follow);
+          return unsure.get() ? changes.chain(() -> held(states)) : changes;
+        })
         .onFailure()
         .invoke(() -> unsure.set(true));
   }
@@ -134,27 +133,25 @@ public class ReceivedStates {
                 states.stream()
                     .map(observation -> observation.key().cluster())
                     .toArray(String[]::new)))
-        .map(
-            rows -> {
-              Map<String, Long> revisions = new HashMap<>();
-              for (Row row : rows) {
-                RecordKey key =
-                    new RecordKey(
-                        row.getString("namespace"),
-                        row.getString("cluster"),
-                        row.getString("kind"),
-                        row.getString("name"));
-                revisions.put(row.getString("topic") + " " + key, row.getLong("source_revision"));
-              }
-              return states.stream()
-                  .filter(state -> !replica.comesByJournal(state))
-                  .filter(
-                      observation ->
-                          Objects.equals(
-                              revisions.get(observation.topic() + " " + observation.key()),
-                              observation.payload() == null ? null : (Long) observation.revision()))
-                  .toList();
-            });
+        .map(rows -> {
+          Map<String, Long> revisions = new HashMap<>();
+          for (Row row : rows) {
+            RecordKey key =
+                new RecordKey(
+                    row.getString("namespace"),
+                    row.getString("cluster"),
+                    row.getString("kind"),
+                    row.getString("name"));
+            revisions.put(row.getString("topic") + " " + key, row.getLong("source_revision"));
+          }
+          return states.stream()
+              .filter(state -> !replica.comesByJournal(state))
+              .filter(observation ->
+                  Objects.equals(
+                      revisions.get(observation.topic() + " " + observation.key()),
+                      observation.payload() == null ? null : (Long) observation.revision()))
+              .toList();
+        });
   }
 
   private static boolean isOlder(ReceivedState received, ReceivedState known) {

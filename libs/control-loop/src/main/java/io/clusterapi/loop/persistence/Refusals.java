@@ -46,10 +46,9 @@ public final class Refusals {
         return transition.resources().stream()
             .filter(write -> write.change() == ResourceChange.Type.ADDED)
             .findFirst()
-            .<Throwable>map(
-                write ->
-                    new ResourceStore.AlreadyExists(
-                        write.kind().kind(), write.namespace(), write.name()))
+            .<Throwable>map(write ->
+                new ResourceStore.AlreadyExists(
+                    write.kind().kind(), write.namespace(), write.name()))
             .orElse(failure);
       }
     }

@@ -146,19 +146,18 @@ public class ReplicaCommits {
             .addLong(journal.newest())
             .addBoolean(!conditions.planned.isEmpty());
     return execute(COMMIT, values)
-        .map(
-            rows -> {
-              if (rows.size() == 0) {
-                throw ownership.superseded(
-                    "the database rejected a commit because this replica no longer owns the"
-                        + " partition");
-              }
-              Row row = rows.iterator().next();
-              if (row.getLong(0) > 0 || row.getLong(1) > journal.newest()) {
-                announcements.announce(row.getLong(1));
-              }
-              return new Written(row.getLong(0), row.getLong(1));
-            });
+        .map(rows -> {
+          if (rows.size() == 0) {
+            throw ownership.superseded(
+                "the database rejected a commit because this replica no longer owns the"
+                    + " partition");
+          }
+          Row row = rows.iterator().next();
+          if (row.getLong(0) > 0 || row.getLong(1) > journal.newest()) {
+            announcements.announce(row.getLong(1));
+          }
+          return new Written(row.getLong(0), row.getLong(1));
+        });
   }
 
   /**
@@ -177,25 +176,23 @@ public class ReplicaCommits {
             Tuple.of(argument, ownership.leaderTerm(), ownership.epoch())
                 .addArrayOfLong(ownership.terms(keys))
                 .addLong(journal.newest()))
-        .map(
-            rows -> {
-              if (rows.size() == 0) {
-                throw ownership.superseded(
-                    "the database did not store object states received from Kafka, because this replica no"
-                        + " longer owns their partition");
-              }
-              Row row = rows.iterator().next();
-              announcements.announce(row.getLong(1));
-              follower.accept(row.getLong(1));
-              List<ReceivedState> fresh =
-                  Arrays.stream(row.getArrayOfIntegers(0)).map(n -> states.get(n - 1)).toList();
-              if (!fresh.isEmpty()) {
-                ReceivedState last = fresh.getLast();
-                accepted =
-                    new Accepted(last.topic(), last.key(), last.revision(), System.nanoTime());
-              }
-              return fresh;
-            });
+        .map(rows -> {
+          if (rows.size() == 0) {
+            throw ownership.superseded(
+                "the database did not store object states received from Kafka, because this replica no"
+                    + " longer owns their partition");
+          }
+          Row row = rows.iterator().next();
+          announcements.announce(row.getLong(1));
+          follower.accept(row.getLong(1));
+          List<ReceivedState> fresh =
+              Arrays.stream(row.getArrayOfIntegers(0)).map(n -> states.get(n - 1)).toList();
+          if (!fresh.isEmpty()) {
+            ReceivedState last = fresh.getLast();
+            accepted = new Accepted(last.topic(), last.key(), last.revision(), System.nanoTime());
+          }
+          return fresh;
+        });
   }
 
   /**
@@ -237,17 +234,15 @@ public class ReplicaCommits {
     }
     return journal
         .followed(known, revision, isFollowed())
-        .chain(
-            entries -> {
-              if (entries.isEmpty()
-                  || entries.getLast().revision() != known + entries.size()) {
-                throw ownership.superseded(
-                    "the change journal no longer has all entries after revision %d, so this replica cannot catch up"
-                        .formatted(known));
-              }
-              journal.append(entries);
-              reader.accept(entries);
-              return readUpTo(revision, reader);
-            });
+        .chain(entries -> {
+          if (entries.isEmpty() || entries.getLast().revision() != known + entries.size()) {
+            throw ownership.superseded(
+                "the change journal no longer has all entries after revision %d, so this replica cannot catch up"
+                    .formatted(known));
+          }
+          journal.append(entries);
+          reader.accept(entries);
+          return readUpTo(revision, reader);
+        });
   }
 }

@@ -123,19 +123,17 @@ public class RepublishRows {
     return pool.preparedQuery("select * from (%s) as entry(%s)".formatted(query, Journal.COLUMNS))
         .execute(values)
         .call(new SchemaTable(pool)::learnPayloads)
-        .map(
-            rows -> {
-              List<JournalEntry> entries = new ArrayList<>();
-              Row last = null;
-              for (Row row : rows) {
-                toEntry(row).ifPresent(entries::add);
-                last = row;
-              }
-              return new Page(
-                  entries,
-                  Optional.ofNullable(last)
-                      .map(row -> read(query, following.apply(row), following)));
-            });
+        .map(rows -> {
+          List<JournalEntry> entries = new ArrayList<>();
+          Row last = null;
+          for (Row row : rows) {
+            toEntry(row).ifPresent(entries::add);
+            last = row;
+          }
+          return new Page(
+              entries,
+              Optional.ofNullable(last).map(row -> read(query, following.apply(row), following)));
+        });
   }
 
   /** One unreadable row, such as a Secret without its key, must not stop all clusters. */

@@ -35,12 +35,10 @@ public record SchemaTable(Pool pool) {
     return pool.preparedQuery(
             "select fingerprint, definition from event_schema where fingerprint = any($1)")
         .execute(Tuple.tuple().addArrayOfLong(fingerprints.toArray(Long[]::new)))
-        .invoke(
-            rows ->
-                rows.forEach(
-                    row ->
-                        KnownSchemas.parse(row.getLong(0), row.getString(1))
-                            .ifPresent(KnownSchemas.OF_PROCESS::learn)))
+        .invoke(rows ->
+            rows.forEach(row ->
+                KnownSchemas.parse(row.getLong(0), row.getString(1))
+                    .ifPresent(KnownSchemas.OF_PROCESS::learn)))
         .replaceWithVoid();
   }
 

@@ -83,12 +83,11 @@ public class SqlResourceStore implements ResourceStore {
                 + " where kind = $1 and namespace = $2 and name = any($3)")
         .execute(Tuple.of(kind.toString(), namespace, names.toArray(String[]::new)))
         .plug(sessions::inTurn)
-        .map(
-            set -> {
-              Map<String, StoredResource> found = new HashMap<>();
-              set.forEach(row -> found.put(row.getString("name"), stored(kind, row)));
-              return found;
-            });
+        .map(set -> {
+          Map<String, StoredResource> found = new HashMap<>();
+          set.forEach(row -> found.put(row.getString("name"), stored(kind, row)));
+          return found;
+        });
   }
 
   @Override
@@ -104,23 +103,21 @@ public class SqlResourceStore implements ResourceStore {
   @Override
   public Uni<ResourcePage> list(ResourceQuery query) {
     return rows(query)
-        .map(
-            rows ->
-                new ResourcePage(
-                    rows.found().stream().map(row -> stored(query.kind(), row)).toList(),
-                    rows.revision(),
-                    rows.next()));
+        .map(rows ->
+            new ResourcePage(
+                rows.found().stream().map(row -> stored(query.kind(), row)).toList(),
+                rows.revision(),
+                rows.next()));
   }
 
   @Override
   public Uni<TextPage> listText(ResourceQuery query) {
     return rows(query)
-        .map(
-            rows ->
-                new TextPage(
-                    rows.found().stream().map(row -> text(query.kind(), row)).toList(),
-                    rows.revision(),
-                    rows.next()));
+        .map(rows ->
+            new TextPage(
+                rows.found().stream().map(row -> text(query.kind(), row)).toList(),
+                rows.revision(),
+                rows.next()));
   }
 
   @Override
@@ -163,19 +160,17 @@ public class SqlResourceStore implements ResourceStore {
     values.addString(query.kind().toString());
     query
         .namespace()
-        .ifPresent(
-            namespace -> {
-              values.addString(namespace);
-              select.append(" and namespace = $").append(values.size());
-            });
+        .ifPresent(namespace -> {
+          values.addString(namespace);
+          select.append(" and namespace = $").append(values.size());
+        });
     query
         .after()
-        .ifPresent(
-            position -> {
-              values.addString(position.namespace()).addString(position.name());
-              int last = values.size();
-              select.append(" and (namespace, name) > ($%d, $%d)".formatted(last - 1, last));
-            });
+        .ifPresent(position -> {
+          values.addString(position.namespace()).addString(position.name());
+          int last = values.size();
+          select.append(" and (namespace, name) > ($%d, $%d)".formatted(last - 1, last));
+        });
     narrow(query, select, values);
     if (limit > 0) {
       select.append(" order by namespace, name limit $").append(values.addLong(limit).size());
@@ -195,11 +190,10 @@ public class SqlResourceStore implements ResourceStore {
     }
     hints.words().stream()
         .limit(MOST_WORDS)
-        .forEach(
-            word ->
-                select.append(
-                    " and strpos(object, $%d) > 0"
-                        .formatted(values.addString('"' + word + '"').size())));
+        .forEach(word ->
+            select.append(
+                " and strpos(object, $%d) > 0"
+                    .formatted(values.addString('"' + word + '"').size())));
   }
 
   private static Rows page(RowSet<Row> set, int limit) {

@@ -92,11 +92,10 @@ public record Transition(
   /** The rows that it writes. Transitions of one statement must have none in common. */
   Set<String> touches() {
     Set<String> touched = new HashSet<>();
-    resources.forEach(
-        write -> {
-          touched.add("uid " + write.uid());
-          touched.add(write.kind() + " " + write.namespace() + "/" + write.name());
-        });
+    resources.forEach(write -> {
+      touched.add("uid " + write.uid());
+      touched.add(write.kind() + " " + write.namespace() + "/" + write.name());
+    });
     memories.forEach(write -> touched.add("uid " + write.uid()));
     records.forEach(write -> touched.add(write.topic() + " " + write.key()));
     commands.forEach(write -> touched.add("command " + write.id()));

@@ -49,25 +49,23 @@ final class TransitionJson {
     transition.resources().forEach(this::resource);
     transition
         .memories()
-        .forEach(
-            write -> {
-              ObjectNode row = memories.addObject();
-              row.put("uid", write.uid()).put("expect", write.expected());
-              row.put("memory", write.memory().isNull() ? null : write.memory().toString());
-            });
+        .forEach(write -> {
+          ObjectNode row = memories.addObject();
+          row.put("uid", write.uid()).put("expect", write.expected());
+          row.put("memory", write.memory().isNull() ? null : write.memory().toString());
+        });
     transition.records().forEach(this::published);
     transition.commands().forEach(this::command);
     transition
         .begin()
-        .forEach(
-            begun -> {
-              ObjectNode row = begin.addObject();
-              row.put("id", begun.intent().id()).put("owner", begun.intent().ownerUid());
-              row.put("ns", begun.clusterKey().namespace())
-                  .put("cluster", begun.clusterKey().cluster());
-              row.put("type", begun.intent().type()).put("token", begun.intent().token());
-              row.put("request", begun.intent().request());
-            });
+        .forEach(begun -> {
+          ObjectNode row = begin.addObject();
+          row.put("id", begun.intent().id()).put("owner", begun.intent().ownerUid());
+          row.put("ns", begun.clusterKey().namespace())
+              .put("cluster", begun.clusterKey().cluster());
+          row.put("type", begun.intent().type()).put("token", begun.intent().token());
+          row.put("request", begun.intent().request());
+        });
     transition.end().forEach(end::add);
     transition.inbox().forEach(inbox::add);
     transition.droppedRemains().forEach(uid -> argument.withArrayProperty("drop").add(uid));
@@ -235,10 +233,9 @@ final class TransitionJson {
 
   private static List<JournalEntry.Act> acts(List<Note> notes) {
     return notes.stream()
-        .map(
-            note ->
-                new JournalEntry.Act(
-                    note.reason().name(), note.message(), note.condition(), note.author()))
+        .map(note ->
+            new JournalEntry.Act(
+                note.reason().name(), note.message(), note.condition(), note.author()))
         .distinct()
         .toList();
   }

@@ -50,11 +50,10 @@ final class WatchFeed {
     emitter = subscriber;
     // From here on the subscriber's thread, since the query below answers on another.
     Runnable unfollow = journal.follow(this::wake);
-    subscriber.onTermination(
-        () -> {
-          over = true;
-          unfollow.run();
-        });
+    subscriber.onTermination(() -> {
+      over = true;
+      unfollow.run();
+    });
     if (journal.inMemoryAfter(start, 1).isPresent()) {
       ready = true;
       pump();

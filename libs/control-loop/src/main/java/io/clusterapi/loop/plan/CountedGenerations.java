@@ -38,12 +38,11 @@ public final class CountedGenerations {
     return summary.stream()
         .filter(condition -> condition.getType().equals(TYPE))
         .findFirst()
-        .map(
-            condition ->
-                condition
-                    .getMessage()
-                    .lines()
-                    .map(line -> line.split(" ", 2))
-                    .collect(Collectors.toMap(words -> words[0], words -> Long.valueOf(words[1]))));
+        .map(condition ->
+            condition
+                .getMessage()
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .collect(Collectors.toMap(words -> words[0], words -> Long.valueOf(words[1]))));
   }
 }

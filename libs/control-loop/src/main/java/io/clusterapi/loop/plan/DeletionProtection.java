@@ -39,11 +39,10 @@ public final class DeletionProtection {
     boolean allowed = Usage.isDeletionAllowed(object) || Usage.isOfTopology(object);
     return findNeed(Kinds.of(deleted.getClass()), object, snapshot.cluster(), snapshot)
         .flatMap(need -> need.findMissingStep(allowed))
-        .map(
-            step ->
-                ("The deletion of this object is blocked, because the protected Cluster %s needs it."
-                        + " To cancel the deletion, apply the object again. To continue the deletion, %s")
-                    .formatted(snapshot.cluster(), step));
+        .map(step ->
+            ("The deletion of this object is blocked, because the protected Cluster %s needs it."
+                    + " To cancel the deletion, apply the object again. To continue the deletion, %s")
+                .formatted(snapshot.cluster(), step));
   }
 
   /**
@@ -55,11 +54,10 @@ public final class DeletionProtection {
   public static Optional<Need> findNeed(
       Kind kind, JsonNode object, String member, ClusterSnapshot snapshot) {
     return findProtected(snapshot)
-        .flatMap(
-            cluster ->
-                Usage.of(kind, object, member)
-                    .filter(usage -> !usage.findUsers(List.of(cluster)).isEmpty())
-                    .map(Usage::need));
+        .flatMap(cluster ->
+            Usage.of(kind, object, member)
+                .filter(usage -> !usage.findUsers(List.of(cluster)).isEmpty())
+                .map(Usage::need));
   }
 
   /** cluster-svc has the Cluster itself, and the other services have its record. */

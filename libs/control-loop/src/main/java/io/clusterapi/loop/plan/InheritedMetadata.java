@@ -61,8 +61,6 @@ public final class InheritedMetadata {
         .forEach(to::remove);
     to.putAll(inherited);
     own.getAnnotations()
-        .compute(
-            list,
-            (_, _) -> inherited.isEmpty() ? null : String.join(",", inherited.keySet()));
+        .compute(list, (_, _) -> inherited.isEmpty() ? null : String.join(",", inherited.keySet()));
   }
 }

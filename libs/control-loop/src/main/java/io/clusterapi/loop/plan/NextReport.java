@@ -148,9 +148,8 @@ final class NextReport {
   private static boolean isRefreshEnding(RolloutReport next, Optional<RolloutReport> last) {
     return next.refresh() != null
         && last.map(RolloutReport::refresh)
-            .filter(
-                found ->
-                    found.state() != State.Done && found.order().equals(next.refresh().order()))
+            .filter(found ->
+                found.state() != State.Done && found.order().equals(next.refresh().order()))
             .isPresent();
   }
 

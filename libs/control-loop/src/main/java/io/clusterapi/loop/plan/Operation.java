@@ -74,13 +74,12 @@ public final class Operation {
 
   public Progress progress() {
     return state
-        .map(
-            begun ->
-                switch (begun.phase()) {
-                  case RUNNING, RETRYING -> Progress.UNDER_WAY;
-                  case SUCCEEDED -> Progress.SUCCEEDED;
-                  case FAILED -> Progress.FAILED;
-                })
+        .map(begun ->
+            switch (begun.phase()) {
+              case RUNNING, RETRYING -> Progress.UNDER_WAY;
+              case SUCCEEDED -> Progress.SUCCEEDED;
+              case FAILED -> Progress.FAILED;
+            })
         .orElse(Progress.NOT_BEGUN);
   }
 

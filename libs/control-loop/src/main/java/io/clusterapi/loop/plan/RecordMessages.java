@@ -33,7 +33,9 @@ public final class RecordMessages {
     if (value instanceof SpecificRecord record) {
       return redact(record);
     }
-    if (value instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof SpecificRecord) {
+    if (value instanceof List<?> list
+        && !list.isEmpty()
+        && list.getFirst() instanceof SpecificRecord) {
       List<Object> items = new ArrayList<>(list.size());
       list.forEach(item -> items.add(redact(field, item)));
       return items;

@@ -34,9 +34,8 @@ public final class RefreshGate {
   public static void follow(HasMetadata owner, ClusterSnapshot snapshot) {
     snapshot
         .view(ClusterDesired.class)
-        .ifPresent(
-            cluster ->
-                RefreshStart.follow(owner, cluster.getMeta().getAnnotations(), snapshot.now()));
+        .ifPresent(cluster ->
+            RefreshStart.follow(owner, cluster.getMeta().getAnnotations(), snapshot.now()));
   }
 
   /** The annotations by which a new Machine or instance boots the pinned image. */

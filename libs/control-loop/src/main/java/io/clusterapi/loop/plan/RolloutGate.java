@@ -313,13 +313,12 @@ public final class RolloutGate {
   public Condition show(Condition rollingOut) {
     return checks
         .findFailure()
-        .map(
-            check ->
-                Conditions.of(
-                    rollingOut.getType(),
-                    false,
-                    RolloutWait.CONDITION_REASON,
-                    "The change is waiting for " + check))
+        .map(check ->
+            Conditions.of(
+                rollingOut.getType(),
+                false,
+                RolloutWait.CONDITION_REASON,
+                "The change is waiting for " + check))
         .orElseGet(() -> isStopped() ? showStop(rollingOut) : rollingOut);
   }
 
@@ -341,11 +340,10 @@ public final class RolloutGate {
         false,
         RolloutWait.CONDITION_REASON,
         (rotationDue ? cluster.describeWait() : cluster.describeEditWait())
-            .or(
-                () ->
-                    Optional.ofNullable(cluster.refresh())
-                        .filter(refresh -> isRefreshDue() && refresh.waiting() != null)
-                        .flatMap(MachineRefresh::describe))
+            .or(() ->
+                Optional.ofNullable(cluster.refresh())
+                    .filter(refresh -> isRefreshDue() && refresh.waiting() != null)
+                    .flatMap(MachineRefresh::describe))
             .orElse("The change is waiting for a rollout permit"));
   }
 }

@@ -199,27 +199,25 @@ public class DatabaseRecovery implements HealthIndicator {
   /** Tells the watchers and this bean's thread of each change. */
   private Uni<Stored> read() {
     return rows.read()
-        .invoke(
-            stored -> {
-              DatabaseState before = state;
-              state = stored.state();
-              if (before == null || before.check() != stored.state().check()) {
-                checkChangedAt = System.nanoTime();
-              }
-              if (!stored.state().equals(before)) {
-                watchers.forEach(watcher -> watcher.complete(null));
-                wakes.release();
-              }
-            });
+        .invoke(stored -> {
+          DatabaseState before = state;
+          state = stored.state();
+          if (before == null || before.check() != stored.state().check()) {
+            checkChangedAt = System.nanoTime();
+          }
+          if (!stored.state().equals(before)) {
+            watchers.forEach(watcher -> watcher.complete(null));
+            wakes.release();
+          }
+        });
   }
 
   private Uni<Void> hold(DatabaseState before, String finding, long known) {
     return rows.hold(before, finding, known, received)
-        .invoke(
-            () -> {
-              fence.setHoldsAll(true);
-              LOG.error(describe(finding));
-            });
+        .invoke(() -> {
+          fence.setHoldsAll(true);
+          LOG.error(describe(finding));
+        });
   }
 
   /** Whether this process has objects in its memory that have other revisions in the tables. */

@@ -62,12 +62,11 @@ class HoldConditions {
 
   /** Calls the listener when {@link #show} has further work. It must not block. */
   void onNewCluster(Runnable listener) {
-    commits.onCommit(
-        (entries, _) -> {
-          if (entries.stream().anyMatch(this::addsCluster) && !due.getAndSet(true)) {
-            listener.run();
-          }
-        });
+    commits.onCommit((entries, _) -> {
+      if (entries.stream().anyMatch(this::addsCluster) && !due.getAndSet(true)) {
+        listener.run();
+      }
+    });
   }
 
   private boolean addsCluster(JournalEntry entry) {

@@ -83,13 +83,12 @@ public class KafkaRecovery implements HealthIndicator {
     this.rewinds = rewinds;
     this.topics = topics;
     this.fence = fence;
-    sampler.onSuspicion(
-        () -> {
-          if (!suspected) {
-            suspected = true;
-            wakes.release();
-          }
-        });
+    sampler.onSuspicion(() -> {
+      if (!suspected) {
+        suspected = true;
+        wakes.release();
+      }
+    });
     Gauge.builder("capi.kafka.recovering", () -> fence.hasStaleViews() ? 1 : 0)
         .description(
             "1 while Kafka is being rebuilt from the database, and no cluster is reconciled")

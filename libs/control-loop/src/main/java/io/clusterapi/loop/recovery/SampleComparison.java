@@ -51,12 +51,11 @@ record SampleComparison(Set<TopicPartition> damaged, Set<RecordSample> kept) {
       }
     }
     Map<TopicPartition, RecordSample> newest = new LinkedHashMap<>();
-    valid.forEach(
-        sample ->
-            newest.merge(
-                sample.partition(),
-                sample,
-                (one, other) -> one.offset() >= other.offset() ? one : other));
+    valid.forEach(sample ->
+        newest.merge(
+            sample.partition(),
+            sample,
+            (one, other) -> one.offset() >= other.offset() ? one : other));
     return new SampleComparison(damaged, new LinkedHashSet<>(newest.values()));
   }
 }

@@ -82,9 +82,8 @@ class BackgroundCheck {
     rows.survey()
         .chain(stored -> hints.read().map(deadlines -> Map.entry(stored, deadlines)))
         .onFailure()
-        .invoke(
-            failure ->
-                LOG.warnf("the initial check of the clusters is delayed: %s", failure.getMessage()))
+        .invoke(failure ->
+            LOG.warnf("the initial check of the clusters is delayed: %s", failure.getMessage()))
         .onFailure()
         .retry()
         .withBackOff(Duration.ofMillis(300), Duration.ofSeconds(5))
@@ -136,14 +135,13 @@ class BackgroundCheck {
     // As the cluster's first input, the reload plans all of it.
     CompletableFuture<Void> step = queue.reload(next.key());
     long limit = vertx.setTimer(LONGEST_STEP.toMillis(), _ -> step.complete(null));
-    step.thenRun(
-        () -> {
-          vertx.cancelTimer(limit);
-          long now = System.nanoTime();
-          Duration rest =
-              restAfter(next, Duration.ofNanos(now - began), Duration.ofNanos(now - busySince));
-          vertx.setTimer(Math.max(1, rest.toMillis()), _ -> checkNext());
-        });
+    step.thenRun(() -> {
+      vertx.cancelTimer(limit);
+      long now = System.nanoTime();
+      Duration rest =
+          restAfter(next, Duration.ofNanos(now - began), Duration.ofNanos(now - busySince));
+      vertx.setTimer(Math.max(1, rest.toMillis()), _ -> checkNext());
+    });
   }
 
   /** How long the check rests after a cluster. */

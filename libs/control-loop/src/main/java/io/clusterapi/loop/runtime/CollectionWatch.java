@@ -86,13 +86,12 @@ final class CollectionWatch<T> {
   private Uni<Long> list(Optional<ResourceQuery.Position> after) {
     return store
         .listText(new ResourceQuery(request.kind(), request.scope(), PAGE, after))
-        .chain(
-            page -> {
-              page.items().stream().filter(request::mayConcern).forEach(this::takeListed);
-              return page.next().isEmpty()
-                  ? Uni.createFrom().item(page.revision())
-                  : list(page.next()).replaceWith(page.revision());
-            });
+        .chain(page -> {
+          page.items().stream().filter(request::mayConcern).forEach(this::takeListed);
+          return page.next().isEmpty()
+              ? Uni.createFrom().item(page.revision())
+              : list(page.next()).replaceWith(page.revision());
+        });
   }
 
   private synchronized void takeListed(String text) {

@@ -123,18 +123,16 @@ public class FailedCalls {
   public synchronized Map<ClusterKey, List<Entry>> of(Predicate<ClusterKey> wanted) {
     Instant since = keptSince();
     Map<ClusterKey, List<Entry>> found = new LinkedHashMap<>();
-    namespaces.forEach(
-        (namespace, own) ->
-            own.forEach(
-                (cluster, entries) -> {
-                  ClusterKey key = new ClusterKey(namespace, cluster);
-                  if (wanted.test(key)) {
-                    List<Entry> recent = new ArrayList<>(entries);
-                    recent.removeIf(entry -> entry.last().isBefore(since));
-                    Collections.reverse(recent);
-                    found.put(key, recent);
-                  }
-                }));
+    namespaces.forEach((namespace, own) ->
+        own.forEach((cluster, entries) -> {
+          ClusterKey key = new ClusterKey(namespace, cluster);
+          if (wanted.test(key)) {
+            List<Entry> recent = new ArrayList<>(entries);
+            recent.removeIf(entry -> entry.last().isBefore(since));
+            Collections.reverse(recent);
+            found.put(key, recent);
+          }
+        }));
     found.values().removeIf(List::isEmpty);
     return found;
   }

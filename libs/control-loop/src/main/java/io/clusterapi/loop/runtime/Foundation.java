@@ -129,11 +129,10 @@ class Foundation {
       LOG.warnf("this process cannot become the leader yet: %s", e.getMessage());
       CompletableFuture.delayedExecutor(
               TRY_AGAIN.toMillis(), TimeUnit.MILLISECONDS, Infrastructure.getDefaultWorkerPool())
-          .execute(
-              () ->
-                  locks
-                      .leaderLock()
-                      .thenRunAsync(this::tryToTakeOver, Infrastructure.getDefaultWorkerPool()));
+          .execute(() ->
+              locks
+                  .leaderLock()
+                  .thenRunAsync(this::tryToTakeOver, Infrastructure.getDefaultWorkerPool()));
     }
   }
 

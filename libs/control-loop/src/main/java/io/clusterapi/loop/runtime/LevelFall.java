@@ -20,20 +20,19 @@ class LevelFall {
   private static final int MOST_TRIES = 30;
 
   void follow(@Observes StartupEvent event, FeatureLevel level, ClusterRows rows, WorkQueue queue) {
-    level.onFall(
-        () ->
-            Uni.createFrom()
-                .deferred(rows::keys)
-                .onFailure()
-                .retry()
-                .withBackOff(PAUSE, PAUSE)
-                .atMost(MOST_TRIES)
-                .subscribe()
-                .with(
-                    keys -> keys.forEach(queue::replan),
-                    failure ->
-                        LOG.errorf(
-                            "cannot reconcile the clusters after the feature level was lowered; restart this service: %s",
-                            failure.getMessage())));
+    level.onFall(() ->
+        Uni.createFrom()
+            .deferred(rows::keys)
+            .onFailure()
+            .retry()
+            .withBackOff(PAUSE, PAUSE)
+            .atMost(MOST_TRIES)
+            .subscribe()
+            .with(
+                keys -> keys.forEach(queue::replan),
+                failure ->
+                    LOG.errorf(
+                        "cannot reconcile the clusters after the feature level was lowered; restart this service: %s",
+                        failure.getMessage())));
   }
 }

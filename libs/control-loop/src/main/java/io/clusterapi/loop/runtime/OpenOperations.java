@@ -29,12 +29,11 @@ public class OpenOperations {
     Map<ClusterKey, List<Open>> found = runner.findOpen(clusters);
     found
         .values()
-        .forEach(
-            list ->
-                list.sort(
-                    Comparator.comparing((Open open) -> open.problem() == null)
-                        .thenComparing(Open::since)
-                        .thenComparing(Open::id)));
+        .forEach(list ->
+            list.sort(
+                Comparator.comparing((Open open) -> open.problem() == null)
+                    .thenComparing(Open::since)
+                    .thenComparing(Open::id)));
     return found;
   }
 }

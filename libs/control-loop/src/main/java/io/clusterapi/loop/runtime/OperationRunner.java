@@ -252,15 +252,14 @@ class OperationRunner {
         .check(tried.clusterKey, false)
         .emitOn(Infrastructure.getDefaultWorkerPool())
         .subscribe()
-        .with(
-            verdict -> {
-              if (verdict == Verdict.WAIT || !isWanted(tried)) {
-                postpone(tried);
-                over(reported);
-              } else {
-                attempt(tried, verdict);
-              }
-            });
+        .with(verdict -> {
+          if (verdict == Verdict.WAIT || !isWanted(tried)) {
+            postpone(tried);
+            over(reported);
+          } else {
+            attempt(tried, verdict);
+          }
+        });
   }
 
   /** The gate's answer may take seconds. */
@@ -288,11 +287,10 @@ class OperationRunner {
   private Uni<Void> recheck(ClusterKey clusterKey) {
     return Uni.createFrom()
         .deferred(() -> gates.getFirst().check(clusterKey, true))
-        .chain(
-            verdict ->
-                verdict == Verdict.WAIT
-                    ? Uni.createFrom().failure(awaitingGate())
-                    : Uni.createFrom().voidItem());
+        .chain(verdict ->
+            verdict == Verdict.WAIT
+                ? Uni.createFrom().failure(awaitingGate())
+                : Uni.createFrom().voidItem());
   }
 
   private void attempt(Tried tried, Verdict verdict) {
@@ -316,18 +314,16 @@ class OperationRunner {
     Traces.get()
         .operation(tried.clusterKey, tried.intent.type(), tried.attempt, run)
         .onItemOrFailure()
-        .invoke(
-            (result, failure) -> {
-              keep(tried, notes, failure);
-              if (failure == null) {
-                succeeded(tried, result);
-              } else {
-                failed(tried, failure);
-              }
-            })
+        .invoke((result, failure) -> {
+          keep(tried, notes, failure);
+          if (failure == null) {
+            succeeded(tried, result);
+          } else {
+            failed(tried, failure);
+          }
+        })
         .subscribe()
-        .with(
-            tried.rank.mark(notes.context()), _ -> over(reported), _ -> over(reported));
+        .with(tried.rank.mark(notes.context()), _ -> over(reported), _ -> over(reported));
   }
 
   private void keep(Tried tried, CallNotes notes, Throwable failure) {
@@ -348,10 +344,9 @@ class OperationRunner {
 
   private OperationHandler handler(String type) {
     return find(type)
-        .orElseThrow(
-            () ->
-                OperationFailure.terminal(
-                    "UnknownOperation", "this version cannot run operations of type " + type));
+        .orElseThrow(() ->
+            OperationFailure.terminal(
+                "UnknownOperation", "this version cannot run operations of type " + type));
   }
 
   private int atOnceOf(String type) {
@@ -413,12 +408,11 @@ class OperationRunner {
 
   /** Ends the pauses that wait for this Secret or identity. */
   private synchronized void wake(String changed) {
-    awaiting.forEach(
-        (tried, source) -> {
-          if (CredentialChanges.concerns(changed, source) && vertx.cancelTimer(tried.timer)) {
-            tried.timer = vertx.setTimer(1, _ -> again(tried));
-          }
-        });
+    awaiting.forEach((tried, source) -> {
+      if (CredentialChanges.concerns(changed, source) && vertx.cancelTimer(tried.timer)) {
+        tried.timer = vertx.setTimer(1, _ -> again(tried));
+      }
+    });
   }
 
   private synchronized void again(Tried tried) {

@@ -144,17 +144,15 @@ class Reconciler {
         .deferred(() -> Traces.get().reconcile(key, attempt(attempts, queue)))
         .onFailure()
         .retry()
-        .when(
-            failures ->
-                failures
-                    .onItem()
-                    .transformToUniAndConcatenate(failure -> prepare(attempts, failure, queue)))
+        .when(failures ->
+            failures
+                .onItem()
+                .transformToUniAndConcatenate(failure -> prepare(attempts, failure, queue)))
         .onTermination()
         .invoke(() -> clusters.done(key))
-        .invoke(
-            () ->
-                ReconcileInputs.reloads(attempts.inputs)
-                    .forEach(reload -> reload.done().complete(null)));
+        .invoke(() ->
+            ReconcileInputs.reloads(attempts.inputs)
+                .forEach(reload -> reload.done().complete(null)));
   }
 
   private Uni<Void> attempt(Attempts attempts, WorkQueue queue) {
@@ -174,19 +172,18 @@ class Reconciler {
     }
     return (fresh ? clusters.reload(key) : clusters.get(key))
         .emitOn(planners.of(key))
-        .flatMap(
-            snapshot -> {
-              if (!fresh) {
-                attempts.take(queue);
-                if (clusters.isOutdated(snapshot)
-                    || ReconcileInputs.bringsFromElsewhere(snapshot, attempts.inputs, clusters)
-                    || !ReconcileInputs.reloads(attempts.inputs).isEmpty()) {
-                  attempts.anew = true;
-                  return attempt(attempts, queue);
-                }
-              }
-              return reconcile(snapshot, attempts, fresh, queue);
-            });
+        .flatMap(snapshot -> {
+          if (!fresh) {
+            attempts.take(queue);
+            if (clusters.isOutdated(snapshot)
+                || ReconcileInputs.bringsFromElsewhere(snapshot, attempts.inputs, clusters)
+                || !ReconcileInputs.reloads(attempts.inputs).isEmpty()) {
+              attempts.anew = true;
+              return attempt(attempts, queue);
+            }
+          }
+          return reconcile(snapshot, attempts, fresh, queue);
+        });
   }
 
   /** Decides after a failed try what to do differently, and when. Answers an item to try again. */
@@ -261,19 +258,18 @@ class Reconciler {
     ReconcileInputs.commands(attempts.inputs).forEach(command -> ids.add(command.id()));
     return inbox
         .taken(ids)
-        .map(
-            taken -> {
-              List<Input> rest = new ArrayList<>();
-              for (Input input : attempts.inputs) {
-                if (input instanceof Input.Commanded command && taken.contains(command.id())) {
-                  command.answer().complete(null);
-                } else {
-                  rest.add(input);
-                }
-              }
-              attempts.inputs = rest;
-              return true;
-            });
+        .map(taken -> {
+          List<Input> rest = new ArrayList<>();
+          for (Input input : attempts.inputs) {
+            if (input instanceof Input.Commanded command && taken.contains(command.id())) {
+              command.answer().complete(null);
+            } else {
+              rest.add(input);
+            }
+          }
+          attempts.inputs = rest;
+          return true;
+        });
   }
 
   private static Uni<Boolean> pause(Duration length) {
@@ -332,11 +328,10 @@ class Reconciler {
     }
     round
         .faults()
-        .forEach(
-            fault -> {
-              metrics.faults(fault.kind()).increment();
-              LOG.errorf("cluster %s: %s", state.key(), fault.text());
-            });
+        .forEach(fault -> {
+          metrics.faults(fault.kind()).increment();
+          LOG.errorf("cluster %s: %s", state.key(), fault.text());
+        });
     RoundWrites writes =
         round.writes(uid -> !settle.isZero() && !taken.everything() && !taken.uids().contains(uid));
     Transition transition =
@@ -388,45 +383,39 @@ class Reconciler {
     for (Transition.MemoryWrite write : transition.memories()) {
       state
           .object(write.uid())
-          .ifPresent(
-              held ->
-                  state.put(
-                      held.withMemory(write.memory().isNull() ? null : write.memory()).packed()));
+          .ifPresent(held ->
+              state.put(held.withMemory(write.memory().isNull() ? null : write.memory()).packed()));
     }
     working
         .published()
-        .forEach(
-            (id, seen) -> {
-              if (seen.isPresent()) {
-                state.put(seen.get());
-              } else {
-                int space = id.indexOf(' ');
-                removeView(state, id.substring(0, space), id.substring(space + 1));
-              }
-            });
+        .forEach((id, seen) -> {
+          if (seen.isPresent()) {
+            state.put(seen.get());
+          } else {
+            int space = id.indexOf(' ');
+            removeView(state, id.substring(0, space), id.substring(space + 1));
+          }
+        });
     transition
         .end()
-        .forEach(
-            id -> {
-              state.forget(id);
-              operations.forget(id);
-            });
+        .forEach(id -> {
+          state.forget(id);
+          operations.forget(id);
+        });
     working
         .begun()
         .values()
-        .forEach(
-            operation -> {
-              state.put(operation);
-              start(state.key(), operation, queue);
-            });
+        .forEach(operation -> {
+          state.put(operation);
+          start(state.key(), operation, queue);
+        });
     round.unplanned().ifPresent(left -> queue.submit(state.key(), new Input.Left(left)));
     wake(state.key(), round.wakes(), waiting, working.now(), queue);
     round
         .watchRequests()
-        .forEach(
-            (uid, wanted) ->
-                watchRequestListeners.forEach(
-                    listener -> listener.observe(state.key(), uid, Map.copyOf(wanted))));
+        .forEach((uid, wanted) ->
+            watchRequestListeners.forEach(
+                listener -> listener.observe(state.key(), uid, Map.copyOf(wanted))));
   }
 
   private void wake(
@@ -436,13 +425,12 @@ class Reconciler {
       Instant now,
       WorkQueue queue) {
     BiConsumer<ClusterKey, String> due = (key, uid) -> queue.submit(key, new Input.Due(uid));
-    planned.forEach(
-        (uid, at) -> {
-          // Planning again does not postpone the deadline of changes that already wait.
-          if (!waiting.contains(uid)) {
-            wakes.set(clusterKey, uid, at.orElse(null), due);
-          }
-        });
+    planned.forEach((uid, at) -> {
+      // Planning again does not postpone the deadline of changes that already wait.
+      if (!waiting.contains(uid)) {
+        wakes.set(clusterKey, uid, at.orElse(null), due);
+      }
+    });
     for (String uid : waiting) {
       planned
           .getOrDefault(uid, Optional.empty())

@@ -144,13 +144,11 @@ class Replica implements Locks.Work {
               ending.setDaemon(true);
               ending.start();
             })
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                ownership.superseded(
-                    "the hand-over of partitions failed: " + PlainWords.of(failure));
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            ownership.superseded("the hand-over of partitions failed: " + PlainWords.of(failure));
+          }
+        });
   }
 
   private void run() {

@@ -128,11 +128,10 @@ final class UncheckedClusters {
     }
     return findFirst(recent)
         .map(key -> new Next(key, true))
-        .or(
-            () ->
-                findFirst(readers)
-                    .or(() -> unchecked.stream().findFirst())
-                    .map(key -> new Next(key, false)));
+        .or(() ->
+            findFirst(readers)
+                .or(() -> unchecked.stream().findFirst())
+                .map(key -> new Next(key, false)));
   }
 
   private Optional<ClusterKey> findFirst(Queue<ClusterKey> order) {

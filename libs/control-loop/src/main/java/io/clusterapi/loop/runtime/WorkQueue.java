@@ -265,9 +265,7 @@ public class WorkQueue implements Intake {
         activeUrgent += queued.queuedUrgent ? 1 : 0;
       }
       Context context = seniority.rank(queued.key).mark(Context.empty());
-      run.run(queued.key, this)
-          .subscribe()
-          .with(context, _ -> ended(queued), _ -> ended(queued));
+      run.run(queued.key, this).subscribe().with(context, _ -> ended(queued), _ -> ended(queued));
     }
   }
 

@@ -160,36 +160,33 @@ final class ExportedTraces extends Traces {
   /** Runs the work in a child of the span in its context, if there is one. */
   private static <T> Uni<T> inParent(Uni<T> work, Function<SpanContext, Span> start) {
     return Uni.createFrom()
-        .context(
-            context ->
-                context.contains(PARENT) ? endWith(start.apply(context.get(PARENT)), work) : work);
+        .context(context ->
+            context.contains(PARENT) ? endWith(start.apply(context.get(PARENT)), work) : work);
   }
 
   /** The caller subscribes once, and with a context of its own. */
   private static <T> Uni<T> runAsParent(Span span, Uni<T> work) {
     return endWith(span, work)
-        .withContext(
-            (traced, context) -> {
-              context.put(PARENT, span.getSpanContext());
-              return traced;
-            });
+        .withContext((traced, context) -> {
+          context.put(PARENT, span.getSpanContext());
+          return traced;
+        });
   }
 
   /** The message of a failure may hold a user's value, so the span gets only its type. */
   private static <T> Uni<T> endWith(Span span, Uni<T> work) {
     return work.onTermination()
-        .invoke(
-            (_, failure, _) -> {
-              if (failure != null) {
-                span.setStatus(StatusCode.ERROR);
-                span.setAttribute(
-                    "error.type",
-                    failure instanceof OperationFailure known
-                        ? TextRedaction.redact(known.reason())
-                        : failure.getClass().getSimpleName());
-              }
-              span.end();
-            });
+        .invoke((_, failure, _) -> {
+          if (failure != null) {
+            span.setStatus(StatusCode.ERROR);
+            span.setAttribute(
+                "error.type",
+                failure instanceof OperationFailure known
+                    ? TextRedaction.redact(known.reason())
+                    : failure.getClass().getSimpleName());
+          }
+          span.end();
+        });
   }
 
   private SpanBuilder newSpan(String name, SpanKind kind, SpanContext parent) {

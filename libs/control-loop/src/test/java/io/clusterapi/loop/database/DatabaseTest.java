@@ -37,12 +37,11 @@ class DatabaseTest {
     postgres =
         EmbeddedPostgres.start(
             PostgresSettings.in(folder.resolve("postgres"))
-                .with(
-                    next ->
-                        next.durable(false)
-                            .tls(
-                                new DatabaseTls(
-                                    server.certificate(), server.key(), authority.certificate()))));
+                .with(next ->
+                    next.durable(false)
+                        .tls(
+                            new DatabaseTls(
+                                server.certificate(), server.key(), authority.certificate()))));
     right =
         Map.of(
             "url",
@@ -85,20 +84,18 @@ class DatabaseTest {
                 right.get("tls.certificate"),
                 right.get("tls.key"));
 
-    assertThatCode(
-            () ->
-                new Database(
-                        key ->
-                            Optional.ofNullable(
-                                Map.of(
-                                        "capi.postgres.url",
-                                        url,
-                                        "capi.postgres.username",
-                                        "capi",
-                                        "capi.postgres.password",
-                                        "capi")
-                                    .get(key)))
-                    .check())
+    assertThatCode(() ->
+            new Database(key ->
+                Optional.ofNullable(
+                    Map.of(
+                            "capi.postgres.url",
+                            url,
+                            "capi.postgres.username",
+                            "capi",
+                            "capi.postgres.password",
+                            "capi")
+                        .get(key)))
+                .check())
         .doesNotThrowAnyException();
     refused(Map.of("url", right.get("url") + "?colour=blue"), "Remove the parameter");
   }

@@ -67,13 +67,11 @@ class OutageTest {
     AtomicInteger tries = new AtomicInteger();
 
     CompletableFuture<Void> start =
-        Background.run(
-            () ->
-                database.retryWhileAway(
-                    () -> {
-                      tries.incrementAndGet();
-                      database.check();
-                    }));
+        Background.run(() ->
+            database.retryWhileAway(() -> {
+              tries.incrementAndGet();
+              database.check();
+            }));
     await().until(() -> tries.get() > 1);
     assertThat(start).isNotDone();
 
@@ -90,11 +88,10 @@ class OutageTest {
     await()
         .pollInSameThread()
         .ignoreExceptions()
-        .until(
-            () -> {
-              get(Future.all(call(pool, slow), call(pool, slow), call(pool, slow)));
-              return pool.size() == 3;
-            });
+        .until(() -> {
+          get(Future.all(call(pool, slow), call(pool, slow), call(pool, slow)));
+          return pool.size() == 3;
+        });
 
     wire.fallSilent();
     wire.answerNewConnections();
@@ -162,10 +159,9 @@ class OutageTest {
 
     get(vertx.timer(SHORT_TIMEOUT.toSeconds() + 1, TimeUnit.SECONDS));
     assertThat(uncaught).isEmpty();
-    vertx.runOnContext(
-        _ -> {
-          throw new IllegalStateException("any other failure is still reported");
-        });
+    vertx.runOnContext(_ -> {
+      throw new IllegalStateException("any other failure is still reported");
+    });
     await().until(() -> uncaught.size() == 1);
   }
 

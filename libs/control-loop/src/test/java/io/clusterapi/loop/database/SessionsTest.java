@@ -64,11 +64,10 @@ class SessionsTest {
   private Cancellable read(String name, Context context) {
     Uni<Void> statement =
         Uni.createFrom()
-            .emitter(
-                emitter -> {
-                  begun.add(name);
-                  underWay.add(emitter);
-                });
+            .emitter(emitter -> {
+              begun.add(name);
+              underWay.add(emitter);
+            });
     return sessions.inTurn(statement).subscribe().with(context, _ -> {}, _ -> {});
   }
 

@@ -19,19 +19,18 @@ final class Wire implements AutoCloseable {
    */
   Wire(int port, String serverHost, int serverPort) throws IOException {
     listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
-    start(
-        () -> {
-          while (true) {
-            Socket client = listener.accept();
-            sockets.add(client);
-            if (!silent) {
-              Socket server = new Socket(serverHost, serverPort);
-              sockets.add(server);
-              start(() -> copy(client, server));
-              start(() -> copy(server, client));
-            }
-          }
-        });
+    start(() -> {
+      while (true) {
+        Socket client = listener.accept();
+        sockets.add(client);
+        if (!silent) {
+          Socket server = new Socket(serverHost, serverPort);
+          sockets.add(server);
+          start(() -> copy(client, server));
+          start(() -> copy(server, client));
+        }
+      }
+    });
   }
 
   int port() {
@@ -66,14 +65,13 @@ final class Wire implements AutoCloseable {
 
   private static void start(Task task) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                task.run();
-              } catch (IOException _) {
-                // A closed socket ends its thread.
-              }
-            });
+        new Thread(() -> {
+          try {
+            task.run();
+          } catch (IOException _) {
+            // A closed socket ends its thread.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

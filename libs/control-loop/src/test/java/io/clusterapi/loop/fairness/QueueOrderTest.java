@@ -110,16 +110,13 @@ class QueueOrderTest {
       } else {
         Optional<String> next = order.poll(places);
         assertThat(next.isPresent() || waiting.isEmpty() || running.size() >= 12).isTrue();
-        next.ifPresent(
-            item -> {
-              ClusterKey key = waiting.get(item);
-              assertThat(
-                      waiting.keySet().stream()
-                          .filter(one -> waiting.get(one).equals(key))
-                          .findFirst())
-                  .contains(item);
-              running.add(waiting.remove(item));
-            });
+        next.ifPresent(item -> {
+          ClusterKey key = waiting.get(item);
+          assertThat(
+                  waiting.keySet().stream().filter(one -> waiting.get(one).equals(key)).findFirst())
+              .contains(item);
+          running.add(waiting.remove(item));
+        });
       }
       assertThat(running.size()).isLessThanOrEqualTo(16);
       assertThat(order.size()).isEqualTo(waiting.size());

@@ -18,11 +18,10 @@ class SharedAnswerTest {
   private final Uni<String> shared =
       SharedAnswer.of(
           Uni.createFrom()
-              .context(
-                  context -> {
-                    callers.add(context.get("caller"));
-                    return Uni.createFrom().completionStage(cloud);
-                  }));
+              .context(context -> {
+                callers.add(context.get("caller"));
+                return Uni.createFrom().completionStage(cloud);
+              }));
 
   @Test
   void theFirstSubscriberBeginsTheOnlyCallAndMayLeave() {

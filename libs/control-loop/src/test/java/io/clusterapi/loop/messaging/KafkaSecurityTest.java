@@ -45,11 +45,10 @@ class KafkaSecurityTest {
     kafka =
         EmbeddedKafka.start(
             KafkaSettings.in(folder.resolve("kafka"))
-                .with(
-                    next ->
-                        next.clients(
-                            ClientListener.tls(server.certificate(), server.key(), null)
-                                .withUser("capi", "a-secret"))));
+                .with(next ->
+                    next.clients(
+                        ClientListener.tls(server.certificate(), server.key(), null)
+                            .withUser("capi", "a-secret"))));
     right =
         Map.of(
             "bootstrap-servers",

@@ -58,25 +58,24 @@ class KafkaTokensTest {
     kafka =
         EmbeddedKafka.start(
             KafkaSettings.in(folder)
-                .with(
-                    next ->
-                        next.clients(
-                            new ClientListener(
-                                "SASL_PLAINTEXT",
-                                Map.of(
-                                    "sasl.enabled.mechanisms",
-                                    "OAUTHBEARER",
-                                    oauth + "jaas.config",
-                                    "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;",
-                                    oauth + "server.callback.handler.class",
-                                    "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
-                                    oauth + "oauthbearer.expected.audience",
-                                    "kafka",
-                                    oauth + "oauthbearer.expected.issuer",
-                                    address("/"),
-                                    oauth + "oauthbearer.jwks.endpoint.url",
-                                    address("/keys")),
-                                Map.of()))));
+                .with(next ->
+                    next.clients(
+                        new ClientListener(
+                            "SASL_PLAINTEXT",
+                            Map.of(
+                                "sasl.enabled.mechanisms",
+                                "OAUTHBEARER",
+                                oauth + "jaas.config",
+                                "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;",
+                                oauth + "server.callback.handler.class",
+                                "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
+                                oauth + "oauthbearer.expected.audience",
+                                "kafka",
+                                oauth + "oauthbearer.expected.issuer",
+                                address("/"),
+                                oauth + "oauthbearer.jwks.endpoint.url",
+                                address("/keys")),
+                            Map.of()))));
   }
 
   @AfterEach

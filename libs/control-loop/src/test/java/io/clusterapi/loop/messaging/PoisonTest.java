@@ -136,13 +136,12 @@ class PoisonTest {
 
     assertAllDead(COMMANDS, poison, record(COMMANDS, key("good"), good));
     await()
-        .until(
-            () ->
-                store
-                    .find(Kinds.of(ConfigMap.class), "default", "good." + cluster)
-                    .await()
-                    .atMost(PATIENCE)
-                    .isPresent());
+        .until(() ->
+            store
+                .find(Kinds.of(ConfigMap.class), "default", "good." + cluster)
+                .await()
+                .atMost(PATIENCE)
+                .isPresent());
   }
 
   @Test
@@ -157,13 +156,12 @@ class PoisonTest {
 
     await().until(() -> views("newer") == 1);
     await()
-        .until(
-            () ->
-                store
-                    .find(Kinds.of(ConfigMap.class), "default", "newer." + cluster)
-                    .await()
-                    .atMost(PATIENCE)
-                    .isPresent());
+        .until(() ->
+            store
+                .find(Kinds.of(ConfigMap.class), "default", "newer." + cluster)
+                .await()
+                .atMost(PATIENCE)
+                .isPresent());
     assertThat(
             pool.query("select from event_schema where definition like '%colour%'")
                 .executeAndAwait()
@@ -286,28 +284,23 @@ class PoisonTest {
     Map<String, ConsumerRecord<String, byte[]>> dead = new LinkedHashMap<>();
     try (KafkaConsumer<String, byte[]> consumer = fromTheBeginning(topic + ".dlq")) {
       await()
-          .untilAsserted(
-              () -> {
-                for (ConsumerRecord<String, byte[]> record :
-                    consumer.poll(Duration.ofMillis(100))) {
-                  dead.put(
-                      text(record, "dead-letter-partition")
-                          + "@"
-                          + text(record, "dead-letter-offset"),
-                      record);
-                }
-                List<String> missing = new ArrayList<>(places.values());
-                dead.keySet().forEach(place -> missing.remove(places.get(place)));
-                assertThat(missing).as("poison that is not among the dead letters").isEmpty();
-              });
+          .untilAsserted(() -> {
+            for (ConsumerRecord<String, byte[]> record : consumer.poll(Duration.ofMillis(100))) {
+              dead.put(
+                  text(record, "dead-letter-partition") + "@" + text(record, "dead-letter-offset"),
+                  record);
+            }
+            List<String> missing = new ArrayList<>(places.values());
+            dead.keySet().forEach(place -> missing.remove(places.get(place)));
+            assertThat(missing).as("poison that is not among the dead letters").isEmpty();
+          });
     }
-    places.forEach(
-        (place, what) -> {
-          ConsumerRecord<String, byte[]> letter = dead.get(place);
-          assertThat(text(letter, "dead-letter-topic")).as(what).isEqualTo(topic);
-          assertThat(text(letter, "dead-letter-reason")).as(what).isNotBlank().isNotEqualTo("null");
-          assertThat(letter.value()).as(what).isEqualTo(poison.get(what).value());
-        });
+    places.forEach((place, what) -> {
+      ConsumerRecord<String, byte[]> letter = dead.get(place);
+      assertThat(text(letter, "dead-letter-topic")).as(what).isEqualTo(topic);
+      assertThat(text(letter, "dead-letter-reason")).as(what).isNotBlank().isNotEqualTo("null");
+      assertThat(letter.value()).as(what).isEqualTo(poison.get(what).value());
+    });
   }
 
   private long views(String name) {

@@ -108,7 +108,8 @@ class RecordFactoryTest {
         (cluster, meta, _) ->
             WorkloadObserved.newBuilder()
                 .setMeta(meta)
-                .setMessage(Metas.conditions(cluster.getStatus().conditions).getFirst().getMessage())
+                .setMessage(
+                    Metas.conditions(cluster.getStatus().conditions).getFirst().getMessage())
                 .build();
     ObjectNode cluster =
         tree(

@@ -89,11 +89,10 @@ class SendOrderTest {
       consumer.assign(List.of(new TopicPartition(topic, 0)));
       await()
           .pollInSameThread()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
-                return values.size() >= VALUES.size();
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(200)).forEach(record -> values.add(record.value()));
+            return values.size() >= VALUES.size();
+          });
     }
     return values;
   }

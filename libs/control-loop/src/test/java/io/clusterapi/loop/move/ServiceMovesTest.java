@@ -147,10 +147,9 @@ class ServiceMovesTest {
 
     assertThat(backups.clustersAt(moment, namespace))
         .isNotEmpty()
-        .allSatisfy(
-            size ->
-                assertThat(backups.listAt(moment, namespace, List.of(size.cluster())))
-                    .hasSize(size.entries()));
+        .allSatisfy(size ->
+            assertThat(backups.listAt(moment, namespace, List.of(size.cluster())))
+                .hasSize(size.entries()));
     assertThat(backups.listAt(moment, namespace, List.of("no-such-cluster"))).isEmpty();
     assertThat(backups.readAt(moment, backups.listAt(moment, namespace, List.of())))
         .extracting(item -> item.entry().name())

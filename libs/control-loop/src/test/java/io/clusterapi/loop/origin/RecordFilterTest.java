@@ -92,12 +92,11 @@ class RecordFilterTest {
             revision,
             "ce_time",
             time)
-        .forEach(
-            (name, value) -> {
-              if (!value.isEmpty()) {
-                record.headers().add(name, value.getBytes(StandardCharsets.UTF_8));
-              }
-            });
+        .forEach((name, value) -> {
+          if (!value.isEmpty()) {
+            record.headers().add(name, value.getBytes(StandardCharsets.UTF_8));
+          }
+        });
     filter.learn(List.of(record)).await().indefinitely();
     return filter.accepts(record);
   }

@@ -40,7 +40,8 @@ class AtRestTest {
             tree(
                 """
                 {"metadata":{"name":"a","uid":"mine","generation":9,"resourceVersion":"7",
-                 "deletionTimestamp":"2020-01-01T00:00:00Z"}}"""),
+                 "deletionTimestamp":"2020-01-01T00:00:00Z"}}\
+                """),
             "uid-1",
             NOW);
     assertThat(born)
@@ -48,7 +49,8 @@ class AtRestTest {
             tree(
                 """
                 {"metadata":{"name":"a","uid":"uid-1","generation":1,
-                 "creationTimestamp":"2026-01-01T00:00:00Z"}}"""));
+                 "creationTimestamp":"2026-01-01T00:00:00Z"}}\
+                """));
   }
 
   @Test

@@ -100,13 +100,12 @@ class CommitTransitionTest {
   void aRefusalNamesAllThatHadMovedOnAndWritesNothing() throws SQLException {
     long first = commit(row("ADDED", "a", 0), row("ADDED", "b", 0), row("ADDED", "c", 0)) + 1;
     long before = revision();
-    assertThatThrownBy(
-            () ->
-                commit(
-                    row("MODIFIED", "a", first),
-                    row("MODIFIED", "b", first + 77),
-                    row("DELETED", "c", 1_000),
-                    row("DELETED", "gone", 1)))
+    assertThatThrownBy(() ->
+            commit(
+                row("MODIFIED", "a", first),
+                row("MODIFIED", "b", first + 77),
+                row("DELETED", "c", 1_000),
+                row("DELETED", "gone", 1)))
         .isInstanceOfSatisfying(
             PSQLException.class,
             refusal -> {
@@ -147,7 +146,8 @@ class CommitTransitionTest {
 
   private static String observation(String name, long revision) {
     return """
-        {"topic":"t","ns":"default","cluster":"%s","kind":"Machine","name":"%s","revision":%d,"payload":"","heeded":true}"""
+    {"topic":"t","ns":"default","cluster":"%s","kind":"Machine","name":"%s","revision":%d,"payload":"","heeded":true}\
+    """
         .formatted(name, name, revision);
   }
 
@@ -174,7 +174,8 @@ class CommitTransitionTest {
       statement.setString(
           1,
           """
-          {"resources":[%s],"records":[],"commands":[],"memories":[],"inbox":[],"begin":[],"end":[]}"""
+          {"resources":[%s],"records":[],"commands":[],"memories":[],"inbox":[],"begin":[],"end":[]}\
+          """
               .formatted(String.join(",", rows)));
       try (ResultSet base = statement.executeQuery()) {
         base.next();
@@ -185,7 +186,8 @@ class CommitTransitionTest {
 
   private static String row(String change, String uid, long expected) {
     return """
-        {"change":"%s","uid":"%s","kind":"Machine","ns":"default","name":"m-%s","cluster":"c","expect":%d,"object":"{}","notes":"[]","aspects":1}"""
+    {"change":"%s","uid":"%s","kind":"Machine","ns":"default","name":"m-%s","cluster":"c","expect":%d,"object":"{}","notes":"[]","aspects":1}\
+    """
         .formatted(change, uid, uid, expected);
   }
 }

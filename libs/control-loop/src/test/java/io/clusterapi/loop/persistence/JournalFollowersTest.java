@@ -128,12 +128,11 @@ class JournalFollowersTest {
   private List<AtomicInteger> add(int count) {
     List<AtomicInteger> all = new ArrayList<>();
     IntStream.range(0, count)
-        .forEach(
-            _ -> {
-              AtomicInteger wakes = new AtomicInteger();
-              all.add(wakes);
-              followers.add(loop, wakes::incrementAndGet);
-            });
+        .forEach(_ -> {
+          AtomicInteger wakes = new AtomicInteger();
+          all.add(wakes);
+          followers.add(loop, wakes::incrementAndGet);
+        });
     return all;
   }
 }

@@ -55,16 +55,15 @@ class JournalTest {
     CountDownLatch committed = new CountDownLatch(1);
     CompletableFuture<Long> seen = new CompletableFuture<>();
     Runnable unfollow =
-        journal.follow(
-            () -> {
-              try {
-                if (committed.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                  seen.complete(journal.newest());
-                }
-              } catch (InterruptedException e) {
-                seen.completeExceptionally(e);
-              }
-            });
+        journal.follow(() -> {
+          try {
+            if (committed.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+              seen.complete(journal.newest());
+            }
+          } catch (InterruptedException e) {
+            seen.completeExceptionally(e);
+          }
+        });
     append(journal, 1, 1, KILOBYTE);
     committed.countDown();
     assertThat(seen.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(1);

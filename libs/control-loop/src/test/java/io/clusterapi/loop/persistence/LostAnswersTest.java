@@ -96,12 +96,11 @@ class LostAnswersTest {
         @Override
         public Uni<RowSet<Row>> execute(Tuple values) {
           return real.execute(values)
-              .invoke(
-                  _ -> {
-                    if (toLose.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
-                      throw new VertxException("Connection closed");
-                    }
-                  });
+              .invoke(_ -> {
+                if (toLose.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
+                  throw new VertxException("Connection closed");
+                }
+              });
         }
       };
     }
@@ -234,15 +233,14 @@ class LostAnswersTest {
   private ReplicaCommits statements(Journal journal) {
     Announcements unused =
         new Announcements(
-            new Database(
-                key ->
-                    Optional.ofNullable(
-                        Map.of(
-                                "capi.postgres.url",
-                                "postgresql://127.0.0.1/capi",
-                                "capi.postgres.schema",
-                                schema)
-                            .get(key))),
+            new Database(key ->
+                Optional.ofNullable(
+                    Map.of(
+                            "capi.postgres.url",
+                            "postgresql://127.0.0.1/capi",
+                            "capi.postgres.schema",
+                            schema)
+                        .get(key))),
             null);
     return new ReplicaCommits(pool, journal, AlwaysLeading.alone(), unused);
   }

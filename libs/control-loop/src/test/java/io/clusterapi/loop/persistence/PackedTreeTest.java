@@ -30,11 +30,10 @@ class PackedTreeTest {
     packed.pack();
     tree = null;
     await()
-        .until(
-            () -> {
-              System.gc();
-              return held.get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return held.get() == null;
+        });
     assertThat(packed.tree()).isEqualTo(tree());
   }
 

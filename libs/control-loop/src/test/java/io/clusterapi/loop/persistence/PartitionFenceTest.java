@@ -155,11 +155,10 @@ class PartitionFenceTest {
     until(() -> first.ownership.isOpen(0));
     second.locks.raise();
     FutureTask<Void> alone =
-        new FutureTask<>(
-            () -> {
-              second.locks.takeOffice();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          second.locks.takeOffice();
+          return null;
+        });
     new Thread(alone).start();
 
     until(first.ended::get);
@@ -191,7 +190,8 @@ class PartitionFenceTest {
 
   @Test
   void anotherReplicaLearnsFormerLabelsSharedStatesAndMemories() {
-    StoredResource added = get(first.commits.commitRequest(add("", "shared"))).getFirst().resource();
+    StoredResource added =
+        get(first.commits.commitRequest(add("", "shared"))).getFirst().resource();
     ObjectNode labelled = added.object().deepCopy();
     labelled.withObject("/metadata/labels").put("tier", "gold");
     get(

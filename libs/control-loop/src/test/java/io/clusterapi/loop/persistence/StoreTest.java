@@ -164,19 +164,18 @@ class StoreTest extends StoreFixture {
     AtomicInteger conflicts = new AtomicInteger();
     ExecutorService writers = Executors.newFixedThreadPool(64);
     for (int writer = 0; writer < 64; writer++) {
-      writers.execute(
-          () -> {
-            for (int i = 0; i < 5; i++) {
-              StoredResource seen = find("counter").orElseThrow();
-              int n = seen.object().at("/data/n").asInt();
-              try {
-                replace(seen, Map.of("n", Integer.toString(n + 1)));
-                successes.incrementAndGet();
-              } catch (ResourceStore.Conflict _) {
-                conflicts.incrementAndGet();
-              }
-            }
-          });
+      writers.execute(() -> {
+        for (int i = 0; i < 5; i++) {
+          StoredResource seen = find("counter").orElseThrow();
+          int n = seen.object().at("/data/n").asInt();
+          try {
+            replace(seen, Map.of("n", Integer.toString(n + 1)));
+            successes.incrementAndGet();
+          } catch (ResourceStore.Conflict _) {
+            conflicts.incrementAndGet();
+          }
+        }
+      });
     }
     writers.shutdown();
     assertThat(writers.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
@@ -356,14 +355,12 @@ class StoreTest extends StoreFixture {
     List<ResourcePage> pages = new CopyOnWriteArrayList<>();
     AtomicBoolean writing = new AtomicBoolean(true);
     Thread reader =
-        new Thread(
-            () -> {
-              ResourceQuery all =
-                  new ResourceQuery(MAP, Optional.of("default"), 0, Optional.empty());
-              while (writing.get()) {
-                pages.add(await(store.list(all)));
-              }
-            });
+        new Thread(() -> {
+          ResourceQuery all = new ResourceQuery(MAP, Optional.of("default"), 0, Optional.empty());
+          while (writing.get()) {
+            pages.add(await(store.list(all)));
+          }
+        });
     reader.start();
     try {
       for (int i = 0; i < 100; i++) {

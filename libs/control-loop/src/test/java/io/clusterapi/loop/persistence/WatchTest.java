@@ -173,25 +173,23 @@ class WatchTest {
   void createdTwiceIsRefusedAlsoUnderLoad() {
     List<Uni<Boolean>> creates =
         IntStream.range(0, 100)
-            .mapToObj(
-                _ ->
-                    store
-                        .create(
-                            StoreFixture.MAP,
-                            Mapper.toTree(ConfigMapService.map(run, "same." + run, Map.of())),
-                            List.of())
-                        .replaceWith(true)
-                        .onFailure(ResourceStore.AlreadyExists.class)
-                        .recoverWithItem(false))
-            .toList();
-    assertThat(get(Uni.join().all(creates).andFailFast())).containsOnlyOnce(true);
-    assertThatThrownBy(
-            () ->
-                get(
-                    store.create(
+            .mapToObj(_ ->
+                store
+                    .create(
                         StoreFixture.MAP,
                         Mapper.toTree(ConfigMapService.map(run, "same." + run, Map.of())),
-                        List.of())))
+                        List.of())
+                    .replaceWith(true)
+                    .onFailure(ResourceStore.AlreadyExists.class)
+                    .recoverWithItem(false))
+            .toList();
+    assertThat(get(Uni.join().all(creates).andFailFast())).containsOnlyOnce(true);
+    assertThatThrownBy(() ->
+            get(
+                store.create(
+                    StoreFixture.MAP,
+                    Mapper.toTree(ConfigMapService.map(run, "same." + run, Map.of())),
+                    List.of())))
         .isInstanceOf(ResourceStore.AlreadyExists.class);
   }
 
@@ -219,13 +217,12 @@ class WatchTest {
   private void writeMany(String prefix, int count) {
     List<Uni<StoredResource>> writes =
         IntStream.range(0, count)
-            .mapToObj(
-                i ->
-                    store.create(
-                        StoreFixture.MAP,
-                        Mapper.toTree(
-                            ConfigMapService.map(run, prefix + "-" + i + "." + run, Map.of())),
-                        List.of()))
+            .mapToObj(i ->
+                store.create(
+                    StoreFixture.MAP,
+                    Mapper.toTree(
+                        ConfigMapService.map(run, prefix + "-" + i + "." + run, Map.of())),
+                    List.of()))
             .toList();
     get(Uni.join().all(writes).andFailFast());
   }

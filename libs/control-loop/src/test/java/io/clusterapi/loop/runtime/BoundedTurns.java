@@ -44,15 +44,14 @@ public final class BoundedTurns {
   private static void commit(TestCluster cluster, WorkingSnapshot working) {
     working
         .touched()
-        .forEach(
-            (uid, change) -> {
-              var now = change.now();
-              if (now == null) {
-                cluster.tables.remove(uid);
-              } else {
-                cluster.tables.store(now.stored().kind(), now.stored().object(), now.memory());
-              }
-            });
+        .forEach((uid, change) -> {
+          var now = change.now();
+          if (now == null) {
+            cluster.tables.remove(uid);
+          } else {
+            cluster.tables.store(now.stored().kind(), now.stored().object(), now.memory());
+          }
+        });
     working.published().values().forEach(state -> state.ifPresent(cluster.tables.own::put));
     working.forgotten().forEach(cluster.tables.own::forget);
     working.begun().values().forEach(cluster.tables.own::put);

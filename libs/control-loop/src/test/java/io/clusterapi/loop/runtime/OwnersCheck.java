@@ -18,12 +18,11 @@ final class OwnersCheck {
       Kinds.findByApiVersion(reference.path("apiVersion").asText(), reference.path("kind").asText())
           .filter(owner -> owner.owner() != dependant.owner() && owner.orphanable())
           .filter(_ -> reference.path("controller").asBoolean())
-          .ifPresent(
-              owner -> {
-                throw new AssertionError(
-                    "%s controls %s of another service: declare it notOrphanable()"
-                        .formatted(owner, dependant));
-              });
+          .ifPresent(owner -> {
+            throw new AssertionError(
+                "%s controls %s of another service: declare it notOrphanable()"
+                    .formatted(owner, dependant));
+          });
     }
   }
 }

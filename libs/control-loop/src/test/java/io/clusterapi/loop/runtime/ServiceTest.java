@@ -133,12 +133,11 @@ class ServiceTest {
     await().until(() -> operations.attempts(id).size() >= 2);
     await()
         .ignoreExceptionsInstanceOf(ResourceStore.Conflict.class)
-        .until(
-            () -> {
-              Optional<StoredResource> now = find("m");
-              now.ifPresent(there -> get(store.delete(there, List.of(BECAUSE))));
-              return now.isEmpty();
-            });
+        .until(() -> {
+          Optional<StoredResource> now = find("m");
+          now.ifPresent(there -> get(store.delete(there, List.of(BECAUSE))));
+          return now.isEmpty();
+        });
     await().until(() -> rows("operation", map.uid()) == 0);
     int tries = operations.attempts(id).size();
     // Longer than the backoff of the next tries would be.
@@ -207,8 +206,7 @@ class ServiceTest {
                   return List.of();
                 }),
             command(
-                clusterKey,
-                _ -> List.of(new Effect.Create(map(cluster, name, Map.of()), BECAUSE))),
+                clusterKey, _ -> List.of(new Effect.Create(map(cluster, name, Map.of()), BECAUSE))),
             command(
                 clusterKey,
                 before ->
@@ -358,24 +356,22 @@ class ServiceTest {
     await().until(() -> find("last").isPresent());
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers()))) {
       await()
-          .untilAsserted(
-              () -> {
-                Map<TopicPartition, OffsetAndMetadata> committed =
-                    admin
-                        .listConsumerGroupOffsets("config-map-svc-commands")
-                        .partitionsToOffsetAndMetadata()
-                        .get();
-                Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
-                committed.keySet().forEach(partition -> ends.put(partition, OffsetSpec.latest()));
-                assertThat(ends).isNotEmpty();
+          .untilAsserted(() -> {
+            Map<TopicPartition, OffsetAndMetadata> committed =
                 admin
-                    .listOffsets(ends)
-                    .all()
-                    .get()
-                    .forEach(
-                        (partition, end) ->
-                            assertThat(committed.get(partition).offset()).isEqualTo(end.offset()));
-              });
+                    .listConsumerGroupOffsets("config-map-svc-commands")
+                    .partitionsToOffsetAndMetadata()
+                    .get();
+            Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+            committed.keySet().forEach(partition -> ends.put(partition, OffsetSpec.latest()));
+            assertThat(ends).isNotEmpty();
+            admin
+                .listOffsets(ends)
+                .all()
+                .get()
+                .forEach((partition, end) ->
+                    assertThat(committed.get(partition).offset()).isEqualTo(end.offset()));
+          });
     }
   }
 
@@ -390,13 +386,12 @@ class ServiceTest {
     await().until(() -> find("next").isPresent());
     List<Map<String, String>> dead = deadLetters(COMMANDS, cluster, 3);
     assertThat(dead)
-        .allSatisfy(
-            headers -> {
-              assertThat(headers.get("dead-letter-topic")).isEqualTo(COMMANDS);
-              assertThat(headers.get("dead-letter-offset")).matches("\\d+");
-              assertThat(headers.get("dead-letter-partition")).matches("\\d+");
-              assertThat(headers.get("dead-letter-reason")).isNotBlank().isNotEqualTo("null");
-            });
+        .allSatisfy(headers -> {
+          assertThat(headers.get("dead-letter-topic")).isEqualTo(COMMANDS);
+          assertThat(headers.get("dead-letter-offset")).matches("\\d+");
+          assertThat(headers.get("dead-letter-partition")).matches("\\d+");
+          assertThat(headers.get("dead-letter-reason")).isNotBlank().isNotEqualTo("null");
+        });
     assertThat(dead.stream().map(headers -> headers.get("dead-letter-reason")))
         .contains("not this one", "the record has no value; a command cannot be a tombstone");
   }

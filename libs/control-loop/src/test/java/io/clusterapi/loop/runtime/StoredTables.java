@@ -36,10 +36,9 @@ public record StoredTables(
             .toList(),
         Topics.recordClasses()
             .flatMap(record -> state.views(record).values().stream())
-            .map(
-                seen ->
-                    new ClusterRows.ViewRow(
-                        seen.topic(), seen.kind(), seen.name(), seen.revision(), seen.state()))
+            .map(seen ->
+                new ClusterRows.ViewRow(
+                    seen.topic(), seen.kind(), seen.name(), seen.revision(), seen.state()))
             .toList(),
         state.operations().stream().map(OperationState::intent).toList(),
         List.of(),

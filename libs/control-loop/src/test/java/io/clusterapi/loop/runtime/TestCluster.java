@@ -191,19 +191,15 @@ public class TestCluster extends ForwardingSnapshot {
     String name = metadata.path("name").asText();
     Optional<LoadedObject> before =
         tables.states().stream()
-            .flatMap(
-                snapshot ->
-                    Optional.ofNullable(snapshot.objects(object.getClass()).get(name)).stream())
+            .flatMap(snapshot ->
+                Optional.ofNullable(snapshot.objects(object.getClass()).get(name)).stream())
             .findFirst();
     ObjectNode next =
         before
             .map(held -> SystemMetadata.successor(held.stored().object(), tree))
-            .orElseGet(
-                () ->
-                    SystemMetadata.born(
-                        tree,
-                        metadata.path("uid").asText("uid-" + kind.kind() + "-" + name),
-                        now()));
+            .orElseGet(() ->
+                SystemMetadata.born(
+                    tree, metadata.path("uid").asText("uid-" + kind.kind() + "-" + name), now()));
     tables.store(kind, next, before.map(LoadedObject::memory).orElse(null));
     @SuppressWarnings("unchecked")
     T stored = (T) Mapper.fromTree(next, object.getClass());
@@ -277,13 +273,12 @@ public class TestCluster extends ForwardingSnapshot {
         tables.own.operations().stream()
             .filter(operation -> operation.id().equals(id))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new AssertionError(
-                        "no operation "
-                            + id
-                            + " among "
-                            + tables.own.operations().stream().map(OperationState::id).toList()));
+            .orElseThrow(() ->
+                new AssertionError(
+                    "no operation "
+                        + id
+                        + " among "
+                        + tables.own.operations().stream().map(OperationState::id).toList()));
     tables.own.put(
         new OperationState(
             known.intent(),

@@ -57,17 +57,15 @@ final class TestTables {
     }
     working
         .published()
-        .forEach(
-            (id, seen) -> {
-              String record = id.substring(0, id.indexOf(' '));
-              seen.ifPresentOrElse(
-                  base::put,
-                  () ->
-                      Topics.recordClasses()
-                          .filter(type -> type.getName().equals(record))
-                          .forEach(
-                              type -> base.removeView(type, id.substring(record.length() + 1))));
-            });
+        .forEach((id, seen) -> {
+          String record = id.substring(0, id.indexOf(' '));
+          seen.ifPresentOrElse(
+              base::put,
+              () ->
+                  Topics.recordClasses()
+                      .filter(type -> type.getName().equals(record))
+                      .forEach(type -> base.removeView(type, id.substring(record.length() + 1))));
+        });
     transition.end().forEach(base::forget);
     transition.droppedRemains().forEach(base::dropRemains);
     working.begun().values().forEach(base::put);

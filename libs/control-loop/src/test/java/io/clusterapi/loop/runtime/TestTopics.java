@@ -35,24 +35,20 @@ final class TestTopics {
     List<Map<String, String>> found = new ArrayList<>();
     try (KafkaConsumer<String, byte[]> consumer = consumer(topic + ".dlq")) {
       await()
-          .until(
-              () -> {
-                for (ConsumerRecord<String, byte[]> record :
-                    consumer.poll(Duration.ofMillis(100))) {
-                  Map<String, String> headers = new HashMap<>();
-                  record
-                      .headers()
-                      .forEach(
-                          header ->
-                              headers.put(
-                                  header.key(),
-                                  new String(header.value(), StandardCharsets.UTF_8)));
-                  if (String.valueOf(record.key()).contains(cluster)) {
-                    found.add(headers);
-                  }
-                }
-                return found.size() >= count;
-              });
+          .until(() -> {
+            for (ConsumerRecord<String, byte[]> record : consumer.poll(Duration.ofMillis(100))) {
+              Map<String, String> headers = new HashMap<>();
+              record
+                  .headers()
+                  .forEach(header ->
+                      headers.put(
+                          header.key(), new String(header.value(), StandardCharsets.UTF_8)));
+              if (String.valueOf(record.key()).contains(cluster)) {
+                found.add(headers);
+              }
+            }
+            return found.size() >= count;
+          });
     }
     return found;
   }
@@ -62,21 +58,19 @@ final class TestTopics {
     List<Long> revisions = new ArrayList<>();
     try (KafkaConsumer<String, byte[]> consumer = consumer(CHANGES)) {
       await()
-          .until(
-              () -> {
-                boolean quiet = true;
-                for (ConsumerRecord<String, byte[]> record :
-                    consumer.poll(Duration.ofMillis(300))) {
-                  quiet = false;
-                  if (record.key().equals(key) && record.value() != null) {
-                    revisions.add(
-                        ((ResourceChanged) CODEC.decode(record.value()))
-                            .getMeta()
-                            .getResourceVersion());
-                  }
-                }
-                return quiet && revisions.contains(last);
-              });
+          .until(() -> {
+            boolean quiet = true;
+            for (ConsumerRecord<String, byte[]> record : consumer.poll(Duration.ofMillis(300))) {
+              quiet = false;
+              if (record.key().equals(key) && record.value() != null) {
+                revisions.add(
+                    ((ResourceChanged) CODEC.decode(record.value()))
+                        .getMeta()
+                        .getResourceVersion());
+              }
+            }
+            return quiet && revisions.contains(last);
+          });
     }
     return revisions;
   }

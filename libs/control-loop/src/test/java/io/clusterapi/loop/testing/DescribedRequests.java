@@ -18,22 +18,21 @@ public final class DescribedRequests {
   public static RequestSpecification given() {
     DescribedAnswers document = described();
     return RestAssured.given()
-        .filter(
-            (request, expected, next) -> {
-              Response answer = next.next(request, expected);
-              String address = request.getURI().replaceFirst("^\\w+://[^/]+", "");
-              if (!address.startsWith("/internal/")) {
-                document.check(
-                    new DescribedAnswers.Exchange(
-                        request.getMethod(),
-                        address,
-                        request.getHeaders().getValue("Accept"),
-                        answer.statusCode(),
-                        answer.contentType(),
-                        answer.asString()));
-              }
-              return answer;
-            });
+        .filter((request, expected, next) -> {
+          Response answer = next.next(request, expected);
+          String address = request.getURI().replaceFirst("^\\w+://[^/]+", "");
+          if (!address.startsWith("/internal/")) {
+            document.check(
+                new DescribedAnswers.Exchange(
+                    request.getMethod(),
+                    address,
+                    request.getHeaders().getValue("Accept"),
+                    answer.statusCode(),
+                    answer.contentType(),
+                    answer.asString()));
+          }
+          return answer;
+        });
   }
 
   private static synchronized DescribedAnswers described() {

@@ -147,11 +147,10 @@ public final class FilledObjects {
   private static void declared(JsonNode schema, String path, Set<String> paths) {
     JsonNode object = element(schema);
     names(object, path)
-        .forEach(
-            name -> {
-              paths.add(join(path, name));
-              declared(object.path("properties").path(name), join(path, name), paths);
-            });
+        .forEach(name -> {
+          paths.add(join(path, name));
+          declared(object.path("properties").path(name), join(path, name), paths);
+        });
   }
 
   /** What is declared of the fields of an object, of those in a list, or of those in a map. */
@@ -192,12 +191,10 @@ public final class FilledObjects {
     for (ObjectNode one : elements(value, schema)) {
       names(object, path)
           .filter(one::has)
-          .forEach(
-              name -> {
-                found.add(join(path, name));
-                collect(
-                    one.get(name), object.path("properties").path(name), join(path, name), found);
-              });
+          .forEach(name -> {
+            found.add(join(path, name));
+            collect(one.get(name), object.path("properties").path(name), join(path, name), found);
+          });
     }
   }
 
@@ -208,16 +205,15 @@ public final class FilledObjects {
     for (ObjectNode one : elements(value, schema)) {
       names(object, path)
           .filter(name -> wanted.test(join(path, name)))
-          .forEach(
-              name -> {
-                JsonNode field = object.path("properties").path(name);
-                if (!one.has(name)) {
-                  fill(root, one, name, candidates(field, join(path, name), 0));
-                }
-                if (one.has(name)) {
-                  visit(root, one.get(name), field, join(path, name), wanted);
-                }
-              });
+          .forEach(name -> {
+            JsonNode field = object.path("properties").path(name);
+            if (!one.has(name)) {
+              fill(root, one, name, candidates(field, join(path, name), 0));
+            }
+            if (one.has(name)) {
+              visit(root, one.get(name), field, join(path, name), wanted);
+            }
+          });
     }
   }
 
@@ -305,12 +301,11 @@ public final class FilledObjects {
       for (JsonNode object : smallest) {
         names(schema, path)
             .filter(name -> !required.contains(name))
-            .forEach(
-                name ->
-                    candidates(schema.path("properties").path(name), join(path, name), depth + 1)
-                        .stream()
-                        .limit(2)
-                        .forEach(value -> objects.add(with(object, name, value))));
+            .forEach(name ->
+                candidates(schema.path("properties").path(name), join(path, name), depth + 1)
+                    .stream()
+                    .limit(2)
+                    .forEach(value -> objects.add(with(object, name, value))));
       }
     }
     return objects;

@@ -164,14 +164,13 @@ public abstract class HttpApiContract {
     await()
         .pollDelay(Duration.ZERO)
         .pollInSameThread()
-        .untilAsserted(
-            () -> {
-              String events =
-                  caller()
-                      .get(all + "?watch=true&timeoutSeconds=1&resourceVersion=" + first)
-                      .asString();
-              assertThat(events).contains("\"MODIFIED\"", "\"step\":\"2\"");
-            });
+        .untilAsserted(() -> {
+          String events =
+              caller()
+                  .get(all + "?watch=true&timeoutSeconds=1&resourceVersion=" + first)
+                  .asString();
+          assertThat(events).contains("\"MODIFIED\"", "\"step\":\"2\"");
+        });
 
     caller().delete(path).then().statusCode(200);
     await().pollInSameThread().untilAsserted(() -> caller().get(path).then().statusCode(404));

@@ -53,12 +53,11 @@ class AddonAndCoreRulesTest {
             "../other",
             "spec.credentials",
             "{secret: {name: login, namespace: other}}")
-        .forEach(
-            (field, value) ->
-                assertThat(refusals(with("HelmChartProxy", field, value)))
-                    .singleElement()
-                    .asString()
-                    .startsWith(field));
+        .forEach((field, value) ->
+            assertThat(refusals(with("HelmChartProxy", field, value)))
+                .singleElement()
+                .asString()
+                .startsWith(field));
     assertThat(
             refusals(
                 valid("HelmReleaseProxy"), with("HelmReleaseProxy", "spec.chartName", "other")))

@@ -38,10 +38,9 @@ class AdmissionTest {
     assertThat(kinds)
         .containsExactlyInAnyOrderElementsOf(
             Kinds.all().stream()
-                .filter(
-                    kind ->
-                        ProviderCatalog.of(kind.owner()).isEmpty()
-                            || kinds.stream().anyMatch(known -> known.owner() == kind.owner()))
+                .filter(kind ->
+                    ProviderCatalog.of(kind.owner()).isEmpty()
+                        || kinds.stream().anyMatch(known -> known.owner() == kind.owner()))
                 .toList());
   }
 
@@ -227,19 +226,16 @@ class AdmissionTest {
         .hasMessage(
             "Cluster.cluster.x-k8s.io \"c1\" is invalid: spec.paused: Invalid value: must"
                 + " be a boolean (true or false), found a string")
-        .satisfies(
-            e -> {
-              AdmissionRefused refused = (AdmissionRefused) e;
-              assertThat(refused.answer())
-                  .isEqualTo(refused.getMessage().replace("value: ", "value: \"maybe\": "));
-              assertThat(refused.reason().text()).isEqualTo("Invalid");
-              assertThat(refused.reason().code()).isEqualTo(422);
-              assertThat(refused.errors())
-                  .extracting(FieldError::path)
-                  .containsExactly("spec.paused");
-              assertThat(refused.errors().getFirst().type().reason())
-                  .isEqualTo("FieldValueTypeInvalid");
-            });
+        .satisfies(e -> {
+          AdmissionRefused refused = (AdmissionRefused) e;
+          assertThat(refused.answer())
+              .isEqualTo(refused.getMessage().replace("value: ", "value: \"maybe\": "));
+          assertThat(refused.reason().text()).isEqualTo("Invalid");
+          assertThat(refused.reason().code()).isEqualTo(422);
+          assertThat(refused.errors()).extracting(FieldError::path).containsExactly("spec.paused");
+          assertThat(refused.errors().getFirst().type().reason())
+              .isEqualTo("FieldValueTypeInvalid");
+        });
   }
 
   @Test

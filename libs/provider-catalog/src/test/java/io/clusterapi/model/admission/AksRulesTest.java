@@ -177,12 +177,12 @@ MachinePool | 0.spec.spotMaxPrice | -1.0 |
       delimiter = '|',
       textBlock =
           """
-    networkMode | bridge | transparent | AKS cannot change
-    ipFamilies | [IPv4] | [IPv4, IPv6] | AKS cannot change
-    ipFamilies | [IPv6, IPv4] | [IPv4, IPv6] |
-    serviceCidrs | [10.0.0.0/16] | [10.1.0.0/16] | AKS cannot change
-    serviceCidrs | [10.0.0.0/16] | [10.0.0.0/16, "fd00::/108"] |
-    """)
+          networkMode | bridge | transparent | AKS cannot change
+          ipFamilies | [IPv4] | [IPv4, IPv6] | AKS cannot change
+          ipFamilies | [IPv6, IPv4] | [IPv4, IPv6] |
+          serviceCidrs | [10.0.0.0/16] | [10.1.0.0/16] | AKS cannot change
+          serviceCidrs | [10.0.0.0/16] | [10.0.0.0/16, "fd00::/108"] |
+          """)
   void aNetworkSettingMayBeDeclaredLaterButNotChanged(
       String field, String first, String second, String message) {
     String path = "0.spec.networkProfile." + field;
@@ -291,11 +291,10 @@ MachinePool | 0.spec.spotMaxPrice | -1.0 |
     return schema
         .path("properties")
         .propertyStream()
-        .flatMap(
-            field -> {
-              String path = parent + "." + field.getKey();
-              return Stream.concat(Stream.of(path), paths(path, field.getValue()));
-            });
+        .flatMap(field -> {
+          String path = parent + "." + field.getKey();
+          return Stream.concat(Stream.of(path), paths(path, field.getValue()));
+        });
   }
 
   private static void assertRefusal(List<String> refusals, String message) {

@@ -52,10 +52,8 @@ class AzureManagedMappingTest {
         .filteredOn(field -> requests(changed(full, field)).equals(requests(full)))
         .containsExactlyElementsOf(
             fields.stream()
-                .filter(
-                    field ->
-                        ChangedPaths.isIn(refused, field)
-                            || ChangedPaths.isIn(OF_CONTROLLERS, field))
+                .filter(field ->
+                    ChangedPaths.isIn(refused, field) || ChangedPaths.isIn(OF_CONTROLLERS, field))
                 .toList());
     Problems problems = new Problems();
     map(full).forEach(resource -> EmbeddedSchema.check(resource, true, problems));
@@ -74,12 +72,12 @@ class AzureManagedMappingTest {
                     with(
                         "ControlPlane",
                         """
-        location: West Europe, resourceGroupName: Our_Group, virtualNetwork: {resourceGroup: our-group},
-        sshPublicKey: c3NoLXJzYSBBQUFBCg==, aadProfile: {managed: true, adminGroupObjectIDs: [ops]},
-        identity: {type: UserAssigned, userAssignedIdentityResourceID: @plane},
-        kubeletUserAssignedIdentity: @kubelet, loadBalancerProfile: {outboundIPs: [@out]},
-        addonProfiles: [{name: azurepolicy, enabled: true}]
-        """
+                        location: West Europe, resourceGroupName: Our_Group, virtualNetwork: {resourceGroup: our-group},
+                        sshPublicKey: c3NoLXJzYSBBQUFBCg==, aadProfile: {managed: true, adminGroupObjectIDs: [ops]},
+                        identity: {type: UserAssigned, userAssignedIdentityResourceID: @plane},
+                        kubeletUserAssignedIdentity: @kubelet, loadBalancerProfile: {outboundIPs: [@out]},
+                        addonProfiles: [{name: azurepolicy, enabled: true}]
+                        """
                             .replace("@", ID)))
                 .object());
 
@@ -92,24 +90,24 @@ class AzureManagedMappingTest {
         .isEqualTo(
             Yaml.tree(
                 """
-        location: westeurope
-        sku: {name: Base, tier: Free}
-        identity: {type: UserAssigned, userAssignedIdentities: {@plane: {}}}
-        properties:
-          dnsPrefix: aks1
-          nodeResourceGroup: MC_Our_Group_aks1_WestEurope
-          enableRBAC: true
-          servicePrincipalProfile: {clientId: msi}
-          oidcIssuerProfile: {enabled: false}
-          aadProfile: {managed: true, enableAzureRBAC: true, adminGroupObjectIDs: [ops]}
-          identityProfile: {kubeletidentity: {resourceId: @kubelet}}
-          linuxProfile: {adminUsername: azureuser, ssh: {publicKeys: [{keyData: ssh-rsa AAAA}]}}
-          addonProfiles: {azurepolicy: {enabled: true}}
-          networkProfile:
-            networkPlugin: azure
-            loadBalancerSku: standard
-            loadBalancerProfile: {outboundIPs: {publicIPs: [{id: @out}]}}
-        """
+                location: westeurope
+                sku: {name: Base, tier: Free}
+                identity: {type: UserAssigned, userAssignedIdentities: {@plane: {}}}
+                properties:
+                  dnsPrefix: aks1
+                  nodeResourceGroup: MC_Our_Group_aks1_WestEurope
+                  enableRBAC: true
+                  servicePrincipalProfile: {clientId: msi}
+                  oidcIssuerProfile: {enabled: false}
+                  aadProfile: {managed: true, enableAzureRBAC: true, adminGroupObjectIDs: [ops]}
+                  identityProfile: {kubeletidentity: {resourceId: @kubelet}}
+                  linuxProfile: {adminUsername: azureuser, ssh: {publicKeys: [{keyData: ssh-rsa AAAA}]}}
+                  addonProfiles: {azurepolicy: {enabled: true}}
+                  networkProfile:
+                    networkPlugin: azure
+                    loadBalancerSku: standard
+                    loadBalancerProfile: {outboundIPs: {publicIPs: [{id: @out}]}}
+                """
                     .replace("@", ID)));
   }
 
@@ -121,9 +119,9 @@ class AzureManagedMappingTest {
                     with(
                         "MachinePool",
                         """
-        mode: User, scaleSetPriority: Spot, spotMaxPrice: %s, scaling: {minSize: 0, maxSize: 4},
-        subnetName: batch, taints: [{key: a, value: '', effect: NoExecute}]
-        """
+                        mode: User, scaleSetPriority: Spot, spotMaxPrice: %s, scaling: {minSize: 0, maxSize: 4},
+                        subnetName: batch, taints: [{key: a, value: '', effect: NoExecute}]
+                        """
                             .formatted(price)))
                 .object())
             .getFirst();
@@ -132,11 +130,11 @@ class AzureManagedMappingTest {
         .isEqualTo(
             Yaml.tree(
                 """
-        {type: VirtualMachineScaleSets, mode: User, vmSize: Standard_D2s_v3, osType: Linux,
-         osDiskType: Managed, scaleDownMode: Delete, scaleSetPriority: Spot, spotMaxPrice: %s,
-         enableAutoScaling: true, minCount: 0, maxCount: 4, nodeTaints: ['a=:NoExecute'],
-         vnetSubnetID: /subscriptions/s/resourceGroups/g/providers/Microsoft.Network/virtualNetworks/aks1/subnets/batch}
-        """
+                {type: VirtualMachineScaleSets, mode: User, vmSize: Standard_D2s_v3, osType: Linux,
+                 osDiskType: Managed, scaleDownMode: Delete, scaleSetPriority: Spot, spotMaxPrice: %s,
+                 enableAutoScaling: true, minCount: 0, maxCount: 4, nodeTaints: ['a=:NoExecute'],
+                 vnetSubnetID: /subscriptions/s/resourceGroups/g/providers/Microsoft.Network/virtualNetworks/aks1/subnets/batch}
+                """
                     .formatted(dollars)));
   }
 

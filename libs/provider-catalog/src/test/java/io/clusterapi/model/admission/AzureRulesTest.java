@@ -444,15 +444,14 @@ class AzureRulesTest {
             "spec.template.spec.",
             "AzureMachinePool",
             "spec.template.")
-        .forEach(
-            (kind, path) -> {
-              ObjectNode plain = create(valid(kind)).object();
-              assertThat(create(plain).warnings()).isEmpty();
-              assertThat(create(with(plain, path + field, value)).warnings())
-                  .singleElement()
-                  .asString()
-                  .contains(path + field, remedy);
-            });
+        .forEach((kind, path) -> {
+          ObjectNode plain = create(valid(kind)).object();
+          assertThat(create(plain).warnings()).isEmpty();
+          assertThat(create(with(plain, path + field, value)).warnings())
+              .singleElement()
+              .asString()
+              .contains(path + field, remedy);
+        });
   }
 
   @ParameterizedTest

@@ -32,12 +32,12 @@ class CredentialRulesTest {
       delimiter = '|',
       textBlock =
           """
-      Trust      | clusterName: a, targets: [EtcdCA]                      | spec.targets
-      Trust      | clusterName: b, targets: [ClusterCA]                   | spec.clusterName
-      Switch     | clusterName: a, targets: [ClusterCA], advanceTo: Trust | set this field to Undo
-      Retire     | clusterName: a, targets: [ClusterCA], advanceTo: Undo  | the old keys have been erased
-      SwitchBack | clusterName: a, targets: [ClusterCA], advanceTo: Retire | must remain Undo
-      """)
+          Trust      | clusterName: a, targets: [EtcdCA]                      | spec.targets
+          Trust      | clusterName: b, targets: [ClusterCA]                   | spec.clusterName
+          Switch     | clusterName: a, targets: [ClusterCA], advanceTo: Trust | set this field to Undo
+          Retire     | clusterName: a, targets: [ClusterCA], advanceTo: Undo  | the old keys have been erased
+          SwitchBack | clusterName: a, targets: [ClusterCA], advanceTo: Retire | must remain Undo
+          """)
   void aRotationKeepsItsTargetsAndItsDirection(String phase, String spec, String refusal) {
     ObjectNode stored = admit(CredentialRotation.class, ROTATION, null);
     stored.withObject("/status").put("phase", phase);
@@ -51,10 +51,10 @@ class CredentialRulesTest {
       delimiter = '|',
       textBlock =
           """
-      originalClusterUID: u1                           | must differ from spec.clusterUID
-      originalEndpoint: "h:6443"                       | needs spec.originalClusterUID
-      originalClusterUID: u0, originalEndpoint: h/path | spec.originalEndpoint
-      """)
+          originalClusterUID: u1                           | must differ from spec.clusterUID
+          originalEndpoint: "h:6443"                       | needs spec.originalClusterUID
+          originalClusterUID: u0, originalEndpoint: h/path | spec.originalEndpoint
+          """)
   void aRestoreNamesAnotherClusterAsItsOriginal(String fields, String refusal) {
     String spec = "clusterName: a, clusterUID: u1, snapshotName: s, destroyControlPlane: true, ";
 
@@ -64,12 +64,11 @@ class CredentialRulesTest {
 
   @Test
   void aTargetIsNamedOnceAndAReplacementBelongsToOne() {
-    assertThatThrownBy(
-            () ->
-                admit(
-                    CredentialRotation.class,
-                    "clusterName: a, targets: [EtcdCA, EtcdCA], replacements: [{target: ClusterCA, secretName: s}]",
-                    null))
+    assertThatThrownBy(() ->
+            admit(
+                CredentialRotation.class,
+                "clusterName: a, targets: [EtcdCA, EtcdCA], replacements: [{target: ClusterCA, secretName: s}]",
+                null))
         .hasMessageContainingAll("spec.targets[1]", "spec.replacements[0].target");
   }
 

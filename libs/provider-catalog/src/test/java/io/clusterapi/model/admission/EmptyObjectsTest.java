@@ -97,8 +97,7 @@ class EmptyObjectsTest {
       Kind kind, String version, Map<String, List<UpstreamField>> fields, List<String> faults) {
     ObjectNode valid = Conversion.to(Objects.valid(kind.kind()), kind.apiVersion(version));
     ObjectNode sample =
-        Conversion.to(
-            SchemaSample.of(kind, _ -> true).without("status"), kind.apiVersion(version));
+        Conversion.to(SchemaSample.of(kind, _ -> true).without("status"), kind.apiVersion(version));
     int covered = 0;
     for (var holder : fields.entrySet()) {
       for (UpstreamField field : holder.getValue()) {

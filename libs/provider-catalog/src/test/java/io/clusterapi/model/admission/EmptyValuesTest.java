@@ -65,22 +65,20 @@ class EmptyValuesTest {
   private void checkKind(Kind kind, String version, Map<String, List<UpstreamField>> fields) {
     ObjectNode valid = Conversion.to(Objects.valid(kind.kind()), kind.apiVersion(version));
     ObjectNode sample =
-        Conversion.to(
-            SchemaSample.of(kind, _ -> true).without("status"), kind.apiVersion(version));
+        Conversion.to(SchemaSample.of(kind, _ -> true).without("status"), kind.apiVersion(version));
     if (sample.at("/spec/topology") instanceof ObjectNode topology) {
       topology.put("version", "v1.33.1");
     }
-    fields.forEach(
-        (path, ofObject) -> {
-          for (UpstreamField field : ofObject) {
-            if (!field.isRequired()) {
-              String name = "%s %s %s.%s".formatted(kind.kind(), version, path, field.name());
-              FieldPlace place = new FieldPlace(kind, valid, sample, fields, path, field.name());
-              findFault(kind, version, name, field, place)
-                  .ifPresent(fault -> faults.add(name + ": " + fault));
-            }
-          }
-        });
+    fields.forEach((path, ofObject) -> {
+      for (UpstreamField field : ofObject) {
+        if (!field.isRequired()) {
+          String name = "%s %s %s.%s".formatted(kind.kind(), version, path, field.name());
+          FieldPlace place = new FieldPlace(kind, valid, sample, fields, path, field.name());
+          findFault(kind, version, name, field, place)
+              .ifPresent(fault -> faults.add(name + ": " + fault));
+        }
+      }
+    });
   }
 
   private Optional<String> findFault(

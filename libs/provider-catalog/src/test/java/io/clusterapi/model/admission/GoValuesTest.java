@@ -172,14 +172,10 @@ class GoValuesTest {
         .filteredOn(field -> field.schema().path("type").asText().equals("string"))
         .filteredOn(field -> !field.kind().group().equals(Groups.OPERATIONS))
         // AKS takes these times in one unit each, so Go has them as strings with a pattern.
-        .filteredOn(
-            field ->
-                !(field.kind().kind().startsWith("AzureManaged") && field.schema().has("pattern")))
-        .filteredOn(
-            field ->
-                field
-                    .name()
-                    .matches(".*(Time|Date|At|[aA]fter|[tT]imeout|Duration|Period|Interval)"))
+        .filteredOn(field ->
+            !(field.kind().kind().startsWith("AzureManaged") && field.schema().has("pattern")))
+        .filteredOn(field ->
+            field.name().matches(".*(Time|Date|At|[aA]fter|[tT]imeout|Duration|Period|Interval)"))
         .allMatch(field -> field.type().matches("date-time|duration"));
   }
 

@@ -289,11 +289,9 @@ class InfrastructureRulesTest {
             refusals(
                 valid("AWSClusterControllerIdentity"),
                 with("AWSClusterControllerIdentity", "spec.allowedNamespaces", null)))
-        .anyMatch(
-            refusal ->
-                refusal.startsWith("spec.allowedNamespaces")
-                    && refusal.endsWith(
-                        "field is immutable; delete the identity and create it again"));
+        .anyMatch(refusal ->
+            refusal.startsWith("spec.allowedNamespaces")
+                && refusal.endsWith("field is immutable; delete the identity and create it again"));
     assertThat(refusals(with("AWSClusterRoleIdentity", "spec.sourceIdentityRef", null)))
         .containsExactly(
             "spec.sourceIdentityRef: Required value: must refer to the identity whose credentials are used to assume this role");

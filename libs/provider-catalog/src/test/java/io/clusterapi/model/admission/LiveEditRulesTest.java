@@ -55,7 +55,8 @@ class LiveEditRulesTest {
             "status.conditions",
             """
             [{type: RemoteConnectionProbe, status: 'False', reason: ProbeFailed, message: '',
-              lastTransitionTime: '2027-01-04T09:00:00Z'}]""");
+              lastTransitionTime: '2027-01-04T09:00:00Z'}]\
+            """);
 
     assertThat(edit(lost, ENDPOINT + ".host", "new")).hasSize(1);
   }
@@ -123,6 +124,7 @@ class LiveEditRulesTest {
         "status.kubeadm",
         """
         {controlPlaneEndpoint: 'api:6443', certSANs: [alias, '*.example.com', 'fd00::1'],
-         podSubnet: 192.168.0.0/16, serviceSubnet: 10.96.0.0/12, dnsDomain: cluster.local}""");
+         podSubnet: 192.168.0.0/16, serviceSubnet: 10.96.0.0/12, dnsDomain: cluster.local}\
+        """);
   }
 }

@@ -65,16 +65,15 @@ class MachineHealthCheckRulesTest {
       })
   void whatCannotWorkIsRefused(String field, String why) {
     String selector = field.startsWith("selector") ? "" : ", selector: {matchLabels: {a: b}}";
-    assertThatThrownBy(
-            () ->
-                admitted(
-                    """
-                    apiVersion: cluster.x-k8s.io/v1beta2
-                    kind: MachineHealthCheck
-                    metadata: {name: workers, namespace: default}
-                    spec: {clusterName: c%s, %s}
-                    """
-                        .formatted(selector, field)))
+    assertThatThrownBy(() ->
+            admitted(
+                """
+                apiVersion: cluster.x-k8s.io/v1beta2
+                kind: MachineHealthCheck
+                metadata: {name: workers, namespace: default}
+                spec: {clusterName: c%s, %s}
+                """
+                    .formatted(selector, field)))
         .isInstanceOf(AdmissionRefused.class)
         .hasMessageContaining(why);
   }
@@ -95,7 +94,8 @@ class MachineHealthCheckRulesTest {
   }
 
   private static ObjectNode admitted(String yaml) {
-    ObjectNode object = Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).getFirst().tree());
+    ObjectNode object =
+        Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).getFirst().tree());
     return Admission.admit(KIND, object, Optional.empty(), FieldValidation.STRICT).object();
   }
 }

@@ -15,11 +15,10 @@ class MetadataSizeTest {
 
     assertThat(problems.errors())
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.path()).isEqualTo("metadata.labels");
-              assertThat(problem.toString()).contains("262144 bytes");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.path()).isEqualTo("metadata.labels");
+          assertThat(problem.toString()).contains("262144 bytes");
+        });
   }
 
   @Test

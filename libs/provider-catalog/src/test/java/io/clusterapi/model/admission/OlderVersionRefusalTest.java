@@ -56,7 +56,8 @@ class OlderVersionRefusalTest {
   }
 
   private static AdmissionRefused refused(String yaml) {
-    ObjectNode stored = Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).getFirst().tree());
+    ObjectNode stored =
+        Conversion.toStorage(Manifests.read(yaml, Limits.DEFAULT).getFirst().tree());
     Kind kind =
         Kinds.findByApiVersion(stored.get("apiVersion").asText(), stored.get("kind").asText())
             .orElseThrow();

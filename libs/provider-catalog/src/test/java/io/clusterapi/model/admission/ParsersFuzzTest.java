@@ -26,11 +26,10 @@ class ParsersFuzzTest {
     ObjectNode object = Mapper.json().createObjectNode();
     object.putObject("spec").put("version", text);
     Problems problems = new Problems();
-    atOnce(
-        () -> {
-          Versions.prefix(object, "spec.version");
-          Versions.check(object, "spec.version", problems);
-        });
+    atOnce(() -> {
+      Versions.prefix(object, "spec.version");
+      Versions.check(object, "spec.version", problems);
+    });
 
     assertThat(problems.errors()).allMatch(problem -> problem.path().equals("spec.version"));
     if (problems.errors().isEmpty() && !text.isEmpty()) {

@@ -165,10 +165,8 @@ class RemedyValuesTest {
         boolean number = example.matches("\\d+");
         write.accept(number ? object.numberNode(Integer.parseInt(text)) : object.textNode(text));
         refusalsAt(object, path).stream()
-            .filter(
-                again ->
-                    examples.group(1).startsWith("supported")
-                        || !FURTHER_RULE.matcher(again).find())
+            .filter(again ->
+                examples.group(1).startsWith("supported") || !FURTHER_RULE.matcher(again).find())
             .forEach(
                 again -> faults.add("%s: %s is advised, but %s".formatted(kind, example, again)));
       }

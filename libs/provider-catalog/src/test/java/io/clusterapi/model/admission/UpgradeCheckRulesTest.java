@@ -25,12 +25,12 @@ class UpgradeCheckRulesTest {
       delimiter = '|',
       textBlock =
           """
-      clusterName: other                                                              | spec.clusterName
-      clusterName: a, version: v1.35                                                  | spec.version
-      clusterName: a, via: [v1.34.0]                                                  | spec.via
-      clusterName: a, version: v1.35.0, via: [next]                                   | spec.via[0]
-      clusterName: a, version: v1.35.0, images: [{group: g, version: v1.34.0, image: i}] | spec.images[0].version
-      """)
+          clusterName: other                                                              | spec.clusterName
+          clusterName: a, version: v1.35                                                  | spec.version
+          clusterName: a, via: [v1.34.0]                                                  | spec.via
+          clusterName: a, version: v1.35.0, via: [next]                                   | spec.via[0]
+          clusterName: a, version: v1.35.0, images: [{group: g, version: v1.34.0, image: i}] | spec.images[0].version
+          """)
   void aWrongFieldIsNamed(String spec, String field) {
     ObjectNode stored = admit(UpgradeCheck.class, "", "clusterName: a, version: v1.35.3", null);
 

@@ -59,19 +59,18 @@ class UpstreamFieldsTest {
     text()
         .lines()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
-        .forEach(
-            line -> {
-              if (line.startsWith("[")) {
-                String[] name = line.substring(1, line.length() - 1).split(" ");
-                all.add(new Published(name[0], name[1], new LinkedHashMap<>()));
-                return;
-              }
-              String[] halves = line.split(" = ", 2);
-              String[] field = halves[0].split(" ");
-              all.getLast()
-                  .fields()
-                  .put(field[0], new Field(field[1], halves.length > 1 ? halves[1] : null));
-            });
+        .forEach(line -> {
+          if (line.startsWith("[")) {
+            String[] name = line.substring(1, line.length() - 1).split(" ");
+            all.add(new Published(name[0], name[1], new LinkedHashMap<>()));
+            return;
+          }
+          String[] halves = line.split(" = ", 2);
+          String[] field = halves[0].split(" ");
+          all.getLast()
+              .fields()
+              .put(field[0], new Field(field[1], halves.length > 1 ? halves[1] : null));
+        });
     return all;
   }
 
@@ -91,9 +90,8 @@ class UpstreamFieldsTest {
     Map<String, String> here = types(Schemas.of(kind).document());
     published
         .fields()
-        .forEach(
-            (path, field) ->
-                assertThat(here).as(path).containsKey(path).containsEntry(path, field.type()));
+        .forEach((path, field) ->
+            assertThat(here).as(path).containsKey(path).containsEntry(path, field.type()));
   }
 
   @ParameterizedTest

@@ -386,21 +386,18 @@ class ConversionTest {
     refused(
         "{kind: MachineSet, spec: {deletePolicy: Oldest, deletion: x}}",
         "spec.deletion: must be an object");
-    assertThatThrownBy(
-            () ->
-                Conversion.toStorage(
-                    yaml(
-                        "{apiVersion: bootstrap.cluster.x-k8s.io/v1beta1, kind: KubeadmConfig, spec: {joinConfiguration: {nodeRegistration: {kubeletExtraArgs: [{name: a}]}}}}")))
+    assertThatThrownBy(() ->
+            Conversion.toStorage(
+                yaml(
+                    "{apiVersion: bootstrap.cluster.x-k8s.io/v1beta1, kind: KubeadmConfig, spec: {joinConfiguration: {nodeRegistration: {kubeletExtraArgs: [{name: a}]}}}}")))
         .hasMessage(
             "spec.joinConfiguration.nodeRegistration.kubeletExtraArgs: must be a map such as {v: \"2\"} in v1beta1 but is a list; the list form belongs to apiVersion v1beta2");
   }
 
   @Test
   void anUnservedVersionIsRefused() {
-    assertThatThrownBy(
-            () ->
-                Conversion.toStorage(
-                    yaml("{apiVersion: cluster.x-k8s.io/v1alpha4, kind: Cluster}")))
+    assertThatThrownBy(() ->
+            Conversion.toStorage(yaml("{apiVersion: cluster.x-k8s.io/v1alpha4, kind: Cluster}")))
         .isInstanceOf(ConversionRefused.class)
         .hasMessage(
             "apiVersion: Cluster is not served as cluster.x-k8s.io/v1alpha4: use cluster.x-k8s.io/v1beta2 or cluster.x-k8s.io/v1beta1");

@@ -27,26 +27,24 @@ class ManyRoundTripsTest {
   Stream<DynamicTest> nothingIsLostOnTheWayToTheStoredVersionAndBack() {
     System.out.printf("%d round trips of each kind: -Dcapi.seed=%d%n", OBJECTS, SEED);
     return OlderShapes.kinds().stream()
-        .map(
-            kind ->
-                test(
-                    kind,
-                    object ->
-                        Conversion.to(
-                            Conversion.toStorage(object), object.get("apiVersion").asText())));
+        .map(kind ->
+            test(
+                kind,
+                object ->
+                    Conversion.to(
+                        Conversion.toStorage(object), object.get("apiVersion").asText())));
   }
 
   @TestFactory
   Stream<DynamicTest> nothingIsLostOnTheWayToTheOlderVersionAndBack() {
     return StoredShapes.kinds().stream()
-        .map(
-            kind ->
-                test(
-                    kind,
-                    object -> {
-                      String group = object.get("apiVersion").asText().split("/")[0];
-                      return Conversion.toStorage(Conversion.to(object, group + "/v1beta1"));
-                    }));
+        .map(kind ->
+            test(
+                kind,
+                object -> {
+                  String group = object.get("apiVersion").asText().split("/")[0];
+                  return Conversion.toStorage(Conversion.to(object, group + "/v1beta1"));
+                }));
   }
 
   private interface Journey {
@@ -60,19 +58,18 @@ class ManyRoundTripsTest {
     return DynamicTest.dynamicTest(
         OBJECTS + " of " + name,
         () ->
-            JqwikSession.run(
-                () -> {
-                  RandomGenerator<ObjectNode> generator = kind.generator(1_000);
-                  Random random = new Random(SEED * 31 + name.hashCode());
-                  for (int i = 0; i < OBJECTS; i++) {
-                    ObjectNode object = generator.next(random).value();
-                    ObjectNode back = journey.there(object);
-                    assertThat(Trees.same(back, object))
-                        .as(
-                            "object %d with -Dcapi.seed=%d%n%s%ncame back as%n%s",
-                            i, SEED, object, back)
-                        .isTrue();
-                  }
-                }));
+            JqwikSession.run(() -> {
+              RandomGenerator<ObjectNode> generator = kind.generator(1_000);
+              Random random = new Random(SEED * 31 + name.hashCode());
+              for (int i = 0; i < OBJECTS; i++) {
+                ObjectNode object = generator.next(random).value();
+                ObjectNode back = journey.there(object);
+                assertThat(Trees.same(back, object))
+                    .as(
+                        "object %d with -Dcapi.seed=%d%n%s%ncame back as%n%s",
+                        i, SEED, object, back)
+                    .isTrue();
+              }
+            }));
   }
 }

@@ -161,12 +161,11 @@ class OlderStatusTest {
 
   static List<Kind> withOlderStatus() {
     return Kinds.all().stream()
-        .filter(
-            kind ->
-                !Schemas.of(kind)
-                    .document()
-                    .at("/properties/status/properties/deprecated/properties/v1beta1")
-                    .isMissingNode())
+        .filter(kind ->
+            !Schemas.of(kind)
+                .document()
+                .at("/properties/status/properties/deprecated/properties/v1beta1")
+                .isMissingNode())
         .toList();
   }
 

@@ -73,44 +73,41 @@ final class Shapes {
   static Map<String, List<String>> merged(
       Map<String, List<String>> a, Map<String, List<String>> b) {
     Map<String, List<String>> result = new LinkedHashMap<>(a);
-    b.forEach(
-        (path, values) -> {
-          if (!path.equals("status")
-              || result.keySet().stream().noneMatch(known -> known.startsWith("status."))) {
-            result.put(path, values);
-          }
-        });
+    b.forEach((path, values) -> {
+      if (!path.equals("status")
+          || result.keySet().stream().noneMatch(known -> known.startsWith("status."))) {
+        result.put(path, values);
+      }
+    });
     return result;
   }
 
   static Arbitrary<ObjectNode> object(
       String apiVersion, String kind, Map<String, List<String>> fields) {
     List<Arbitrary<Map.Entry<String, String>>> choices = new ArrayList<>();
-    fields.forEach(
-        (path, values) -> {
-          List<String> withAbsent = new ArrayList<>(values);
-          for (int i = 0; i < values.size(); i++) {
-            withAbsent.add(""); // half of the objects lack the field
-          }
-          choices.add(Arbitraries.of(withAbsent).map(value -> Map.entry(path, value)));
-        });
+    fields.forEach((path, values) -> {
+      List<String> withAbsent = new ArrayList<>(values);
+      for (int i = 0; i < values.size(); i++) {
+        withAbsent.add(""); // half of the objects lack the field
+      }
+      choices.add(Arbitraries.of(withAbsent).map(value -> Map.entry(path, value)));
+    });
     return Combinators.combine(choices)
-        .as(
-            chosen -> {
-              ObjectNode object =
-                  ConversionTest.yaml(
-                      "{apiVersion: "
-                          + apiVersion
-                          + ", kind: "
-                          + kind
-                          + ", metadata: {name: n, namespace: ns}}");
-              for (Map.Entry<String, String> field : chosen) {
-                if (!field.getValue().isEmpty()) {
-                  Trees.set(object, field.getKey(), value(field.getValue()));
-                }
-              }
-              return object;
-            });
+        .as(chosen -> {
+          ObjectNode object =
+              ConversionTest.yaml(
+                  "{apiVersion: "
+                      + apiVersion
+                      + ", kind: "
+                      + kind
+                      + ", metadata: {name: n, namespace: ns}}");
+          for (Map.Entry<String, String> field : chosen) {
+            if (!field.getValue().isEmpty()) {
+              Trees.set(object, field.getKey(), value(field.getValue()));
+            }
+          }
+          return object;
+        });
   }
 
   static JsonNode value(String yaml) {

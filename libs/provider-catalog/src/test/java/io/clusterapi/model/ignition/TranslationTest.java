@@ -129,7 +129,8 @@ class TranslationTest {
 
     assertThat(Translation.of(laughs, false, false).errors().getFirst()).contains("aliases expand");
     assertThat(Translation.of(repeated, false, false).errors().getFirst()).contains("256 KiB");
-    assertThat(Translation.of("[".repeat(30_000), false, false).errors().getFirst()).contains("limit");
+    assertThat(Translation.of("[".repeat(30_000), false, false).errors().getFirst())
+        .contains("limit");
     assertThat(
             Translation.of("storage: {files: [" + "a,".repeat(5000) + "]}", false, false).errors())
         .hasSize(10);

@@ -78,11 +78,10 @@ class CustomResourceDefinitionsTest {
     }
     schema
         .path("x-kubernetes-list-map-keys")
-        .forEach(
-            key ->
-                assertThat(schema.path("items").path("required").toString())
-                    .as("%s: a key of a list must be required or have a default", path)
-                    .contains('"' + key.asText() + '"'));
+        .forEach(key ->
+            assertThat(schema.path("items").path("required").toString())
+                .as("%s: a key of a list must be required or have a default", path)
+                .contains('"' + key.asText() + '"'));
     schema
         .path("properties")
         .fields()

@@ -58,13 +58,12 @@ public final class SchemaSample {
     schema
         .path("properties")
         .fields()
-        .forEachRemaining(
-            property -> {
-              boolean required = schema.path("required").toString().contains(property.getKey());
-              if (required || wanted.test(property.getKey())) {
-                object.set(property.getKey(), value(property.getValue()));
-              }
-            });
+        .forEachRemaining(property -> {
+          boolean required = schema.path("required").toString().contains(property.getKey());
+          if (required || wanted.test(property.getKey())) {
+            object.set(property.getKey(), value(property.getValue()));
+          }
+        });
     if (schema.has("additionalProperties")) {
       object.set("key", value(schema.get("additionalProperties")));
     }

@@ -33,20 +33,16 @@ public abstract class BootLogDriver extends LookedUpDriver {
     return Uni.createFrom()
         .deferred(() -> read(attempt, id))
         .onFailure()
-        .recoverWithItem(
-            problem -> {
-              LOG.warnf(
-                  "The Node of instance %s has not joined in time, and the boot log cannot be"
-                      + " read: %s",
-                  id, problem.getMessage());
-              return Optional.empty();
-            })
-        .map(
-            failure ->
-                PartOutcome.ready(
-                    id,
-                    failure
-                        .map(found -> Map.of(BootWatch.FAILURE, found.message()))
-                        .orElse(Map.of())));
+        .recoverWithItem(problem -> {
+          LOG.warnf(
+              "The Node of instance %s has not joined in time, and the boot log cannot be"
+                  + " read: %s",
+              id, problem.getMessage());
+          return Optional.empty();
+        })
+        .map(failure ->
+            PartOutcome.ready(
+                id,
+                failure.map(found -> Map.of(BootWatch.FAILURE, found.message())).orElse(Map.of())));
   }
 }

@@ -72,8 +72,7 @@ final class Answers implements AutoCloseable {
     CompletableFuture<A> answer =
         (CompletableFuture<A>)
             reads.computeIfAbsent(
-                key,
-                _ -> Uni.createFrom().<A>deferred(read::get).subscribeAsCompletionStage());
+                key, _ -> Uni.createFrom().<A>deferred(read::get).subscribeAsCompletionStage());
     return () -> {
       try {
         return judge.apply(answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));

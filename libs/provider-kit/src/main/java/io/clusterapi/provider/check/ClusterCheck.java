@@ -213,16 +213,15 @@ public final class ClusterCheck {
 
   private boolean isRefused(Site site, Parts parts) {
     Optional<Diagnosis> refusal = site.dryRun().refusal().apply(parts);
-    refusal.ifPresent(
-        diagnosis -> {
-          boolean ofIdentity =
-              site.group().isEmpty() && diagnosis.field().startsWith("spec.identityRef");
-          Question question =
-              ofIdentity
-                  ? site.question(Subjects.CREDENTIALS, "spec.identityRef", CORRECT)
-                  : site.question(Subjects.MANIFEST, "", CORRECT);
-          findings.add(Complaints.failed(question, site, diagnosis));
-        });
+    refusal.ifPresent(diagnosis -> {
+      boolean ofIdentity =
+          site.group().isEmpty() && diagnosis.field().startsWith("spec.identityRef");
+      Question question =
+          ofIdentity
+              ? site.question(Subjects.CREDENTIALS, "spec.identityRef", CORRECT)
+              : site.question(Subjects.MANIFEST, "", CORRECT);
+      findings.add(Complaints.failed(question, site, diagnosis));
+    });
     return refusal.isPresent();
   }
 
@@ -249,24 +248,22 @@ public final class ClusterCheck {
   private List<ProviderPolicy.Right> neededRights(Predicate<String> wanted) {
     return provider
         .flatMap(ProviderDescriptor::policy)
-        .map(
-            policy ->
-                policy.rights(
-                    policy.featuresOf(request.objects()).stream()
-                        .filter(wanted.and(feature -> !feature.equals(CheckRules.FEATURE)))
-                        .toList()))
+        .map(policy ->
+            policy.rights(
+                policy.featuresOf(request.objects()).stream()
+                    .filter(wanted.and(feature -> !feature.equals(CheckRules.FEATURE)))
+                    .toList()))
         .orElse(List.of());
   }
 
   private String rightsRemedy() {
     return provider
         .flatMap(ProviderDescriptor::policy)
-        .map(
-            policy ->
-                "Add the permissions listed by: clusterctl generate policy -f FILE"
-                    + (policy.features().contains(CheckRules.FEATURE)
-                        ? " --features " + CheckRules.FEATURE
-                        : ""))
+        .map(policy ->
+            "Add the permissions listed by: clusterctl generate policy -f FILE"
+                + (policy.features().contains(CheckRules.FEATURE)
+                    ? " --features " + CheckRules.FEATURE
+                    : ""))
         .orElse("Give the credentials permission to read this resource");
   }
 }

@@ -134,11 +134,10 @@ final class Rehearsal {
             .orElseThrow();
     return driver
         .find(attempt)
-        .flatMap(
-            id ->
-                id.isEmpty()
-                    ? Uni.createFrom().item(Optional.<PartOutcome>empty())
-                    : driver.configure(attempt, id.get()).map(Optional::of));
+        .flatMap(id ->
+            id.isEmpty()
+                ? Uni.createFrom().item(Optional.<PartOutcome>empty())
+                : driver.configure(attempt, id.get()).map(Optional::of));
   }
 
   private Finding judge(PartSpec spec, Lookup lookup, Optional<PartOutcome> found) {

@@ -30,12 +30,11 @@ public record ResourceSearch(String type, Supplier<Uni<List<String>>> ids) {
             Uni.createFrom()
                 .item(() -> inventory.list(account))
                 .runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
-                .map(
-                    hosts ->
-                        hosts.stream()
-                            .filter(host -> host.cluster().name().equals(cluster))
-                            .map(CloudSearch.Marked::title)
-                            .toList()));
+                .map(hosts ->
+                    hosts.stream()
+                        .filter(host -> host.cluster().name().equals(cluster))
+                        .map(CloudSearch.Marked::title)
+                        .toList()));
   }
 
   /** The result has one finding for the search, and one for each resource. */

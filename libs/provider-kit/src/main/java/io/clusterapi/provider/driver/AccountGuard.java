@@ -56,15 +56,14 @@ public final class AccountGuard {
         found ->
             verdicts
                 .find(part.clusterKey(), part.owner().uid(), part.account(), found)
-                .flatMap(
-                    finding -> {
-                      if (finding.mismatch() != null) {
-                        throw OperationFailure.throttled(
-                                AccountRecord.MISMATCH, finding.mismatch(), AccountVerdicts.RECHECK)
-                            .untilChangeOf(found.origin().source());
-                      }
-                      return work.apply(Optional.ofNullable(finding.name()));
-                    }));
+                .flatMap(finding -> {
+                  if (finding.mismatch() != null) {
+                    throw OperationFailure.throttled(
+                            AccountRecord.MISMATCH, finding.mismatch(), AccountVerdicts.RECHECK)
+                        .untilChangeOf(found.origin().source());
+                  }
+                  return work.apply(Optional.ofNullable(finding.name()));
+                }));
   }
 
   /** Runs reads for the part's cluster, or fails if the credentials lead to another account. */
@@ -91,11 +90,10 @@ public final class AccountGuard {
                 .when(cluster -> admits(cluster, owners.get(cluster), account, found))
                 .collect()
                 .asSet()
-                .flatMap(
-                    admitted ->
-                        admitted.isEmpty()
-                            ? Uni.createFrom().item(List.<Sighting>of())
-                            : read.apply(admitted)));
+                .flatMap(admitted ->
+                    admitted.isEmpty()
+                        ? Uni.createFrom().item(List.<Sighting>of())
+                        : read.apply(admitted)));
   }
 
   /** A failure of the cloud stops the batch. A failure of one cluster must not. */
@@ -104,17 +102,14 @@ public final class AccountGuard {
     return verdicts
         .find(cluster, ownerUid, account, found)
         .map(finding -> finding.mismatch() == null)
-        .onFailure(
-            failure ->
-                !(failure instanceof CloudException)
-                    || CloudException.is(failure, Category.NOT_YET))
-        .recoverWithItem(
-            failure -> {
-              LOG.debugf(
-                  "Verifying the cloud account of %s failed%s",
-                  cluster, PlainWords.inBrackets(failure));
-              return false;
-            });
+        .onFailure(failure ->
+            !(failure instanceof CloudException) || CloudException.is(failure, Category.NOT_YET))
+        .recoverWithItem(failure -> {
+          LOG.debugf(
+              "Verifying the cloud account of %s failed%s",
+              cluster, PlainWords.inBrackets(failure));
+          return false;
+        });
   }
 
   void forget(Predicate<ClusterKey> clusters) {
@@ -133,20 +128,18 @@ public final class AccountGuard {
     Uni<AccountIdentity> identity = Uni.createFrom().deferred(() -> probe.identify(account));
     return identity
         .onItemOrFailure()
-        .transformToUni(
-            (found, failure) -> {
-              if (failure != null) {
-                return AccountPin.run(account, Uni.createFrom().failure(failure), withoutCloud);
-              }
-              Uni<?> unchanged =
-                  identity.invoke(
-                      now -> {
-                        if (!now.name().equals(found.name())) {
-                          throw changed();
-                        }
-                      });
-              return AccountPin.run(account, unchanged, () -> work.apply(found));
-            });
+        .transformToUni((found, failure) -> {
+          if (failure != null) {
+            return AccountPin.run(account, Uni.createFrom().failure(failure), withoutCloud);
+          }
+          Uni<?> unchanged =
+              identity.invoke(now -> {
+                if (!now.name().equals(found.name())) {
+                  throw changed();
+                }
+              });
+          return AccountPin.run(account, unchanged, () -> work.apply(found));
+        });
   }
 
   /** The failure of a call that was not made, although earlier calls of its try may have been. */

@@ -24,14 +24,13 @@ final class AccountPin {
   /** Runs the work. Each of its calls with this account must first pass the check. */
   static <T> Uni<T> run(Account account, Uni<?> check, Supplier<Uni<T>> work) {
     return Uni.createFrom()
-        .context(
-            outer -> {
-              Context inner = Context.empty();
-              outer.keys().forEach(key -> inner.put(key, outer.get(key)));
-              // The check may call the cloud itself, so it runs without the pin.
-              inner.put(KEY, new AccountPin(account, within(outer, check)));
-              return within(inner, Uni.createFrom().<T>deferred(work::get));
-            });
+        .context(outer -> {
+          Context inner = Context.empty();
+          outer.keys().forEach(key -> inner.put(key, outer.get(key)));
+          // The check may call the cloud itself, so it runs without the pin.
+          inner.put(KEY, new AccountPin(account, within(outer, check)));
+          return within(inner, Uni.createFrom().<T>deferred(work::get));
+        });
   }
 
   static Uni<?> check(Context context, Account account) {
@@ -41,11 +40,9 @@ final class AccountPin {
 
   private static <T> Uni<T> within(Context context, Uni<T> work) {
     return Uni.createFrom()
-        .emitter(
-            emitter -> {
-              Cancellable running =
-                  work.subscribe().with(context, emitter::complete, emitter::fail);
-              emitter.onTermination(running::cancel);
-            });
+        .emitter(emitter -> {
+          Cancellable running = work.subscribe().with(context, emitter::complete, emitter::fail);
+          emitter.onTermination(running::cancel);
+        });
   }
 }

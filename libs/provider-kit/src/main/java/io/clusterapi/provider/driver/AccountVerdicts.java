@@ -83,25 +83,22 @@ final class AccountVerdicts {
           Uni.createFrom()
               .<ClusterSnapshot>deferred(() -> store.apply(cluster))
               .onFailure()
-              .transform(
-                  failure ->
-                      OperationFailure.transientProblem(
-                          PartGraph.AWAITING_READS,
-                          "Waiting for the database, which the provider needs to verify the cloud account",
-                          failure))
-              .flatMap(
-                  snapshot -> {
-                    Map<PartOwner, Parts> owners = verifier.owners(snapshot);
-                    AccountEvidence evidence = verifier.evidence(owners, account, ownerUid);
-                    return verify(snapshot, evidence, account, found, searches)
-                        .invoke(
-                            finding -> {
-                              synchronized (deliveries) {
-                                keep(cluster, account, verdict, finding, owners.values(), searches)
-                                    .ifPresent(news -> planners.accept(cluster, news));
-                              }
-                            });
-                  })
+              .transform(failure ->
+                  OperationFailure.transientProblem(
+                      PartGraph.AWAITING_READS,
+                      "Waiting for the database, which the provider needs to verify the cloud account",
+                      failure))
+              .flatMap(snapshot -> {
+                Map<PartOwner, Parts> owners = verifier.owners(snapshot);
+                AccountEvidence evidence = verifier.evidence(owners, account, ownerUid);
+                return verify(snapshot, evidence, account, found, searches)
+                    .invoke(finding -> {
+                      synchronized (deliveries) {
+                        keep(cluster, account, verdict, finding, owners.values(), searches)
+                            .ifPresent(news -> planners.accept(cluster, news));
+                      }
+                    });
+              })
               .onTermination()
               .invoke(() -> end(verdict))
               .plug(SharedAnswer::of);
@@ -171,16 +168,14 @@ final class AccountVerdicts {
     // If the cluster returns to a former identity, it may have other resources by then.
     accounts
         .keySet()
-        .removeIf(
-            other ->
-                !other.equals(account) && owners.stream().noneMatch(parts -> parts.mayUse(other)));
+        .removeIf(other ->
+            !other.equals(account) && owners.stream().noneMatch(parts -> parts.mayUse(other)));
     Map<Account, Finding> after = findings(accounts);
     if (!after.entrySet().containsAll(before.entrySet())
         || owners.stream()
-            .anyMatch(
-                parts ->
-                    parts.mayUse(account)
-                        && !finding.applyTo(parts).accountRecord().equals(parts.accountRecord()))) {
+            .anyMatch(parts ->
+                parts.mayUse(account)
+                    && !finding.applyTo(parts).accountRecord().equals(parts.accountRecord()))) {
       return Optional.of(new AccountFindings(after));
     }
     return Optional.empty();

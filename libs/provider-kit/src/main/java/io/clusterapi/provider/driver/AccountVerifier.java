@@ -64,12 +64,10 @@ public final class AccountVerifier {
   Map<PartOwner, Parts> owners(ClusterSnapshot snapshot) {
     Map<PartOwner, Parts> owners = new LinkedHashMap<>();
     objects(snapshot)
-        .forEach(
-            object ->
-                snapshot
-                    .memory(object, Parts.class)
-                    .ifPresent(
-                        parts -> owners.put(PartOwner.of(object, snapshot.cluster()), parts)));
+        .forEach(object ->
+            snapshot
+                .memory(object, Parts.class)
+                .ifPresent(parts -> owners.put(PartOwner.of(object, snapshot.cluster()), parts)));
     return owners;
   }
 
@@ -86,11 +84,10 @@ public final class AccountVerifier {
             .filter(owner -> owner.getKey().uid().equals(ownerUid))
             .map(Map.Entry::getValue)
             .filter(parts -> parts.identity() != null)
-            .map(
-                parts ->
-                    new Account(
-                        Objects.requireNonNullElse(parts.accountRecord().scope(), account.scope()),
-                        parts.identity()))
+            .map(parts ->
+                new Account(
+                    Objects.requireNonNullElse(parts.accountRecord().scope(), account.scope()),
+                    parts.identity()))
             .findFirst()
             .orElse(account);
     Map<PartOwner, Parts> peers = new LinkedHashMap<>(owners);
@@ -127,25 +124,22 @@ public final class AccountVerifier {
       PartDriver driver, Account account, List<PartWatchRequest> batch) {
     return driver
         .observe(account, batch)
-        .map(
-            sightings -> {
-              if (sightings.isEmpty()) {
-                throw new CloudException(
-                    new CloudFailure(
-                        Category.NOT_YET,
-                        "",
-                        "Could not determine whether this cloud account contains the cluster's"
-                            + " resources. The provider will retry",
-                        Optional.empty()),
-                    null);
-              }
-              return sightings.stream().anyMatch(one -> EXISTING.contains(one.presence()));
-            })
-        .onFailure(
-            failure ->
-                Stream.of(
-                        Category.NOT_FOUND, Category.ENDED, Category.UNAUTHORIZED, Category.INVALID)
-                    .anyMatch(category -> CloudException.is(failure, category)))
+        .map(sightings -> {
+          if (sightings.isEmpty()) {
+            throw new CloudException(
+                new CloudFailure(
+                    Category.NOT_YET,
+                    "",
+                    "Could not determine whether this cloud account contains the cluster's"
+                        + " resources. The provider will retry",
+                    Optional.empty()),
+                null);
+          }
+          return sightings.stream().anyMatch(one -> EXISTING.contains(one.presence()));
+        })
+        .onFailure(failure ->
+            Stream.of(Category.NOT_FOUND, Category.ENDED, Category.UNAUTHORIZED, Category.INVALID)
+                .anyMatch(category -> CloudException.is(failure, category)))
         .recoverWithItem(false);
   }
 

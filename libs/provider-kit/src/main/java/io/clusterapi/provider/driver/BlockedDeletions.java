@@ -43,13 +43,12 @@ final class BlockedDeletions {
                 .recoverWithItem(last.text())
                 .invoke(
                     found -> findings.put(key, new Finding(now + NEXT_SEARCH.toMillis(), found)));
-    return text.flatMap(
-        found ->
-            Uni.createFrom()
-                .failure(
-                    found.isEmpty()
-                        ? refusal
-                        : refusal.failure().asRemovalFailure().explainedBy(found)));
+    return text.flatMap(found ->
+        Uni.createFrom()
+            .failure(
+                found.isEmpty()
+                    ? refusal
+                    : refusal.failure().asRemovalFailure().explainedBy(found)));
   }
 
   private static String describe(List<Blocker> blockers) {

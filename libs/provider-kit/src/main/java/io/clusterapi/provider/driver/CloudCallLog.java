@@ -34,15 +34,14 @@ public final class CloudCallLog {
       return call;
     }
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              CloudCallLog log = new CloudCallLog(action);
-              return call.invoke(response -> log.answered(receipt.apply(response)))
-                  .onFailure()
-                  .invoke(log::failed)
-                  .onCancellation()
-                  .invoke(() -> log.write("no response (canceled)", Receipt.NONE));
-            });
+        .deferred(() -> {
+          CloudCallLog log = new CloudCallLog(action);
+          return call.invoke(response -> log.answered(receipt.apply(response)))
+              .onFailure()
+              .invoke(log::failed)
+              .onCancellation()
+              .invoke(() -> log.write("no response (canceled)", Receipt.NONE));
+        });
   }
 
   /**

@@ -24,18 +24,17 @@ public abstract class DescribedDriver implements PartDriver {
   public final Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     List<String> ids = parts.stream().map(PartWatchRequest::id).distinct().toList();
     return describe(account, ids)
-        .map(
-            found -> {
-              List<Sighting> sightings = new ArrayList<>();
-              for (PartWatchRequest part : parts) {
-                Sighting seen = found.get(part.id());
-                sightings.add(
-                    seen == null
-                        ? Sighting.of(part.id(), Presence.UNKNOWN, Map.of())
-                        : judge(part, seen));
-              }
-              return sightings;
-            });
+        .map(found -> {
+          List<Sighting> sightings = new ArrayList<>();
+          for (PartWatchRequest part : parts) {
+            Sighting seen = found.get(part.id());
+            sightings.add(
+                seen == null
+                    ? Sighting.of(part.id(), Presence.UNKNOWN, Map.of())
+                    : judge(part, seen));
+          }
+          return sightings;
+        });
   }
 
   /** Compares the description with what was applied. */

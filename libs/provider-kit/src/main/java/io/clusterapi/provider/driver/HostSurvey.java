@@ -49,10 +49,9 @@ public final class HostSurvey {
         first.parts().stream()
             .filter(spec -> spec.observed() && !spec.replaceable())
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new Refused(
-                        "the backup does not contain the cluster's network. Use a newer backup"));
+            .orElseThrow(() ->
+                new Refused(
+                    "the backup does not contain the cluster's network. Use a newer backup"));
     require(host, first);
     if (!parts.get(host.key()).id().equalsIgnoreCase(id)) {
       throw new Refused(
@@ -73,12 +72,11 @@ public final class HostSurvey {
     spec.dependsOn().forEach(key -> require(all.part(key).orElseThrow(), all));
     String id =
         find(spec)
-            .orElseThrow(
-                () ->
-                    new Refused(
-                        ("the machine template in the backup needs the cloud resource %s, which does not exist in"
-                                + " the cluster's cloud account. The backup may be out of date. Use a newer backup")
-                            .formatted(spec.key())));
+            .orElseThrow(() ->
+                new Refused(
+                    ("the machine template in the backup needs the cloud resource %s, which does not exist in"
+                            + " the cluster's cloud account. The backup may be out of date. Use a newer backup")
+                        .formatted(spec.key())));
     PartWatchRequest request =
         new PartWatchRequest(
             account,

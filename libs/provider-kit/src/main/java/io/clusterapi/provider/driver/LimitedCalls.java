@@ -169,24 +169,22 @@ public final class LimitedCalls {
   public <R> Uni<R> call(
       Account account, CallClass callClass, String action, Supplier<Uni<R>> call) {
     return Uni.createFrom()
-        .context(
-            context -> {
-              Optional<CallSlots.Load> load = slots.map(all -> all.of(account));
-              load.ifPresent(LimitedCalls::rejectDuringPause);
-              Supplier<Uni<R>> send = () -> send(context, account, callClass, action, call);
-              return limiter
-                  .acquire(account, callClass, Urgency.in(context))
-                  .chain(
-                      () ->
-                          load.isEmpty()
-                              ? send.get()
-                              : load.get()
-                                  .inSlot(
-                                      Rank.find(context).orElse(Rank.COMMON),
-                                      () -> track(load.get(), send)))
-                  .onFailure()
-                  .transform(failure -> classify.apply(action, failure));
-            });
+        .context(context -> {
+          Optional<CallSlots.Load> load = slots.map(all -> all.of(account));
+          load.ifPresent(LimitedCalls::rejectDuringPause);
+          Supplier<Uni<R>> send = () -> send(context, account, callClass, action, call);
+          return limiter
+              .acquire(account, callClass, Urgency.in(context))
+              .chain(() ->
+                  load.isEmpty()
+                      ? send.get()
+                      : load.get()
+                          .inSlot(
+                              Rank.find(context).orElse(Rank.COMMON),
+                              () -> track(load.get(), send)))
+              .onFailure()
+              .transform(failure -> classify.apply(action, failure));
+        });
   }
 
   /**
@@ -212,14 +210,13 @@ public final class LimitedCalls {
     return send.get()
         .invoke(() -> load.answered(number))
         .onFailure(CloudException.class)
-        .invoke(
-            failure -> {
-              if (failure.isTimeout()) {
-                load.timedOut(number);
-              } else if (failure.hasResponse()) {
-                load.answered(number);
-              }
-            });
+        .invoke(failure -> {
+          if (failure.isTimeout()) {
+            load.timedOut(number);
+          } else if (failure.hasResponse()) {
+            load.answered(number);
+          }
+        });
   }
 
   private static void note(CallNotes notes, String action, CloudException failure) {
@@ -236,20 +233,19 @@ public final class LimitedCalls {
         .transform(failure -> neverAbsence(action, failure))
         .flatMap(_ -> Traces.get().call(action, call.get()))
         .onFailure()
-        .transform(
-            failure -> {
-              CloudException classified =
-                  CloudException.findRefusal(failure)
-                      .map(refusal -> refusal.withReceipt(answer -> classify.apply(action, answer)))
-                      .orElseGet(() -> classify.apply(action, failure));
-              if (classified.failure().category() == Category.THROTTLED) {
-                limiter.throttled(account, callClass, classified.failure().retryAfter());
-              }
-              note(CallNotes.in(context), action, classified);
-              return classified.isTimeout()
-                  ? classified.retryingAfter(CallSlots.FIRST_PAUSE)
-                  : classified;
-            });
+        .transform(failure -> {
+          CloudException classified =
+              CloudException.findRefusal(failure)
+                  .map(refusal -> refusal.withReceipt(answer -> classify.apply(action, answer)))
+                  .orElseGet(() -> classify.apply(action, failure));
+          if (classified.failure().category() == Category.THROTTLED) {
+            limiter.throttled(account, callClass, classified.failure().retryAfter());
+          }
+          note(CallNotes.in(context), action, classified);
+          return classified.isTimeout()
+              ? classified.retryingAfter(CallSlots.FIRST_PAUSE)
+              : classified;
+        });
   }
 
   /** A 404 for a login says that the endpoint is wrong, and nothing about a resource. */

@@ -121,9 +121,8 @@ public final class PartOperations implements OperationHandler {
                 .chain(() -> dispatchWhenShown(driver, part, address))
                 .map(outcome -> result(outcome, account));
     return Uni.createFrom()
-        .deferred(
-            () ->
-                guard.isPresent() ? guard.get().operate(part, work) : work.apply(Optional.empty()))
+        .deferred(() ->
+            guard.isPresent() ? guard.get().operate(part, work) : work.apply(Optional.empty()))
         .onTermination()
         .invoke(() -> outcomes.leave(address))
         .invoke(_ -> outcomes.done(address))
@@ -252,21 +251,20 @@ public final class PartOperations implements OperationHandler {
     }
     return driver
         .find(part)
-        .flatMap(
-            found -> {
-              if (found.isPresent()) {
-                outcomes.created(address, found.get());
-                return driver.configure(part, found.get());
-              }
-              if (part.request().adopted()) {
-                return Uni.createFrom().failure(notFound(part));
-              }
-              outcomes.notShown(address);
-              boolean wait = open && driver.uniqueness() == Uniqueness.LOOKUP;
-              return wait && !outcomes.settled(address)
-                  ? Uni.createFrom().failure(stillLookingUp(part))
-                  : create(driver, part, address, wait || !open);
-            });
+        .flatMap(found -> {
+          if (found.isPresent()) {
+            outcomes.created(address, found.get());
+            return driver.configure(part, found.get());
+          }
+          if (part.request().adopted()) {
+            return Uni.createFrom().failure(notFound(part));
+          }
+          outcomes.notShown(address);
+          boolean wait = open && driver.uniqueness() == Uniqueness.LOOKUP;
+          return wait && !outcomes.settled(address)
+              ? Uni.createFrom().failure(stillLookingUp(part))
+              : create(driver, part, address, wait || !open);
+        });
   }
 
   private Uni<PartOutcome> create(
@@ -275,19 +273,17 @@ public final class PartOperations implements OperationHandler {
     return Uni.createFrom()
         .deferred(() -> driver.create(part))
         .onFailure()
-        .invoke(
-            failure -> {
-              if (mayHaveHadEffect(failure)) {
-                outcomes.doubt(address);
-              } else if (failure instanceof CloudException && nothingOpen) {
-                outcomes.answered(address);
-              }
-            })
-        .flatMap(
-            id -> {
-              outcomes.created(address, id);
-              return driver.configure(part, id);
-            });
+        .invoke(failure -> {
+          if (mayHaveHadEffect(failure)) {
+            outcomes.doubt(address);
+          } else if (failure instanceof CloudException && nothingOpen) {
+            outcomes.answered(address);
+          }
+        })
+        .flatMap(id -> {
+          outcomes.created(address, id);
+          return driver.configure(part, id);
+        });
   }
 
   private static CloudException notFound(PartTry part) {
@@ -317,11 +313,10 @@ public final class PartOperations implements OperationHandler {
         Optional.ofNullable(part.request().id()).or(() -> outcomes.idOf(address));
     if (known.isPresent()) {
       return delete(driver, part, known.get(), address)
-          .map(
-              outcome ->
-                  outcome.complete()
-                      ? outcome
-                      : PartOutcome.pending(known.get(), outcome.attributes()));
+          .map(outcome ->
+              outcome.complete()
+                  ? outcome
+                  : PartOutcome.pending(known.get(), outcome.attributes()));
     }
     boolean open = outcomes.open(address, part.number(), part.request().uncertain());
     // The search comes first, since it also shows a resource that a later try has created.
@@ -330,22 +325,21 @@ public final class PartOperations implements OperationHandler {
     return driver
         .find(part)
         .map(found -> found.or(() -> obtained))
-        .flatMap(
-            found -> {
-              if (found.isPresent()) {
-                return delete(driver, part, found.get(), address)
-                    .map(outcome -> outcome.complete() ? outcome : PartOutcome.going(found.get()));
-              }
-              return open && !outcomes.settled(address)
-                  ? Uni.createFrom()
-                      .failure(
-                          OperationFailure.throttled(
-                              PartGraph.OUTCOME_UNKNOWN,
-                              "%s may still appear in the cloud, because the call to create it got no response"
-                                  .formatted(part.key()),
-                              LOOK_AGAIN))
-                  : Uni.createFrom().item(PartOutcome.gone());
-            });
+        .flatMap(found -> {
+          if (found.isPresent()) {
+            return delete(driver, part, found.get(), address)
+                .map(outcome -> outcome.complete() ? outcome : PartOutcome.going(found.get()));
+          }
+          return open && !outcomes.settled(address)
+              ? Uni.createFrom()
+                  .failure(
+                      OperationFailure.throttled(
+                          PartGraph.OUTCOME_UNKNOWN,
+                          "%s may still appear in the cloud, because the call to create it got no response"
+                              .formatted(part.key()),
+                          LOOK_AGAIN))
+              : Uni.createFrom().item(PartOutcome.gone());
+        });
   }
 
   // EC2 does not know a host that is a second old. A provider that believes this answer would leave
@@ -356,14 +350,13 @@ public final class PartOperations implements OperationHandler {
         .onFailure(failure -> CloudException.is(failure, Category.IN_USE))
         .recoverWithUni(refusal -> blocked.explain(driver, part, id, (CloudException) refusal))
         .onFailure(PartOperations::gone)
-        .recoverWithUni(
-            failure -> {
-              boolean hidden =
-                  CloudException.is(failure, Category.NOT_FOUND) && part.request().uncertain();
-              return hidden && !outcomes.settled(address)
-                  ? Uni.createFrom().failure(notKnownYet(part, id))
-                  : Uni.createFrom().item(PartOutcome.gone());
-            });
+        .recoverWithUni(failure -> {
+          boolean hidden =
+              CloudException.is(failure, Category.NOT_FOUND) && part.request().uncertain();
+          return hidden && !outcomes.settled(address)
+              ? Uni.createFrom().failure(notKnownYet(part, id))
+              : Uni.createFrom().item(PartOutcome.gone());
+        });
   }
 
   private static OperationFailure notKnownYet(PartTry part, String id) {

@@ -92,9 +92,8 @@ public final class PartSurvey {
       DesiredParts desired = upstreamObject.desired().apply(new Parts(parts));
       List<PartSpec> next =
           desired.parts().stream()
-              .filter(
-                  spec ->
-                      !asked.contains(spec.key()) && inputKeys(spec).allMatch(parts::containsKey))
+              .filter(spec ->
+                  !asked.contains(spec.key()) && inputKeys(spec).allMatch(parts::containsKey))
               .toList();
       if (next.isEmpty()) {
         return desired;
@@ -158,10 +157,9 @@ public final class PartSurvey {
     Map<String, PartRequest.Input> inputs = new HashMap<>();
     inputKeys(spec)
         .filter(parts::containsKey)
-        .forEach(
-            key ->
-                inputs.put(
-                    key, new PartRequest.Input(parts.get(key).id(), parts.get(key).attributes())));
+        .forEach(key ->
+            inputs.put(
+                key, new PartRequest.Input(parts.get(key).id(), parts.get(key).attributes())));
     return new PartTry(
         new ClusterKey(owner.namespace(), owner.cluster()),
         new PartRequest(

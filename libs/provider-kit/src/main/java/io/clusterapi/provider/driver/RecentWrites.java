@@ -37,8 +37,7 @@ final class RecentWrites {
     }
     long now = clock.millis();
     Write write =
-        last.computeIfAbsent(
-            address, _ -> new Write(part.clusterKey(), OF_ANOTHER_PROCESS, now));
+        last.computeIfAbsent(address, _ -> new Write(part.clusterKey(), OF_ANOTHER_PROCESS, now));
     long left = write.at() + Absences.BELIEVED_AFTER.toMillis() - now;
     return write.serial() == request.serial() || left <= 0
         ? Duration.ZERO

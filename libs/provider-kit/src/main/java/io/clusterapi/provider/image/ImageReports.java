@@ -31,22 +31,19 @@ public final class ImageReports {
   public static ImageReport of(List<ImageUse> uses, ImageReport before) {
     Map<String, List<ImageUse>> byKey = new TreeMap<>();
     for (ImageUse use : uses) {
-      byKey
-          .computeIfAbsent(use.key().orElse(use.query().label()), _ -> new ArrayList<>())
-          .add(use);
+      byKey.computeIfAbsent(use.key().orElse(use.query().label()), _ -> new ArrayList<>()).add(use);
     }
     List<Lookup> lookups = new ArrayList<>();
-    byKey.forEach(
-        (key, same) -> {
-          // The first pin is an image in use, so the first report must know them all.
-          boolean complete =
-              before.find(key).isPresent() || same.stream().allMatch(ImageUse::identified);
-          if (complete && same.stream().allMatch(ImageUse::isAnswered)) {
-            lookups.add(merge(key, same, before.find(key)));
-          } else {
-            before.find(key).ifPresent(lookups::add);
-          }
-        });
+    byKey.forEach((key, same) -> {
+      // The first pin is an image in use, so the first report must know them all.
+      boolean complete =
+          before.find(key).isPresent() || same.stream().allMatch(ImageUse::identified);
+      if (complete && same.stream().allMatch(ImageUse::isAnswered)) {
+        lookups.add(merge(key, same, before.find(key)));
+      } else {
+        before.find(key).ifPresent(lookups::add);
+      }
+    });
     return new ImageReport(lookups.subList(0, Math.min(lookups.size(), MOST_LOOKUPS)));
   }
 
@@ -54,10 +51,9 @@ public final class ImageReports {
     Optional<String> failure =
         uses.stream()
             .filter(use -> use.listing().orElseThrow().failure() != null)
-            .map(
-                use ->
-                    "The provider cannot list %s: %s"
-                        .formatted(use.query().label(), use.listing().orElseThrow().failure()))
+            .map(use ->
+                "The provider cannot list %s: %s"
+                    .formatted(use.query().label(), use.listing().orElseThrow().failure()))
             .findFirst();
     Optional<String> loss = uses.stream().flatMap(use -> use.findLoss().stream()).findFirst();
     Optional<String> message = failure.or(() -> loss);

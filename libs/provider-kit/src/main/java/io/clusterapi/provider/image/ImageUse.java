@@ -167,11 +167,10 @@ public record ImageUse(
     return answer()
         .flatMap(found -> found.find(id).map(image -> new BootedImage(found.key(), image.name())))
         .or(() -> Optional.ofNullable(booted.get(id)))
-        .or(
-            () ->
-                answer()
-                    .filter(found -> query.pinnable() ? found.covers(id) : id.equals(query.label()))
-                    .map(found -> new BootedImage(found.key(), id)));
+        .or(() ->
+            answer()
+                .filter(found -> query.pinnable() ? found.covers(id) : id.equals(query.label()))
+                .map(found -> new BootedImage(found.key(), id)));
   }
 
   /** The names of this lookup's images that instances have booted. */

@@ -53,10 +53,9 @@ public final class AdoptedHost<M extends HasMetadata, C extends HasMetadata> {
     C cluster =
         controller
             .infrastructure(snapshot)
-            .orElseThrow(
-                () ->
-                    new Refused(
-                        "the backup does not contain the cluster's infrastructure object. Use a newer backup"));
+            .orElseThrow(() ->
+                new Refused(
+                    "the backup does not contain the cluster's infrastructure object. Use a newer backup"));
     // As a host that has not joined, it also has the bootstrap data that is left in the cloud.
     HostRequest request =
         new HostRequest(

@@ -31,9 +31,8 @@ final class AffectedHosts<M extends HasMetadata> {
 
   boolean includes(M object, Object change) {
     return findKeys(change)
-        .map(
-            keys ->
-                keys.contains(object.getMetadata().getUid()) || keys.contains(machineOf(object)))
+        .map(keys ->
+            keys.contains(object.getMetadata().getUid()) || keys.contains(machineOf(object)))
         .orElse(true);
   }
 

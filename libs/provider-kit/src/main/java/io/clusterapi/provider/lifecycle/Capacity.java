@@ -49,13 +49,12 @@ public record Capacity(int cpus, long memoryMiB, int gpus, String architecture) 
   /** Empty when the cloud does not offer the size. */
   static Optional<Capacity> of(Map<String, String> attributes) {
     return Optional.ofNullable(attributes.get("cpus"))
-        .map(
-            cpus ->
-                new Capacity(
-                    Integer.parseInt(cpus),
-                    Long.parseLong(attributes.get("memoryMiB")),
-                    Integer.parseInt(attributes.get("gpus")),
-                    attributes.get("architecture")));
+        .map(cpus ->
+            new Capacity(
+                Integer.parseInt(cpus),
+                Long.parseLong(attributes.get("memoryMiB")),
+                Integer.parseInt(attributes.get("gpus")),
+                attributes.get("architecture")));
   }
 
   /** As a template's {@code status.capacity}. */

@@ -132,18 +132,16 @@ public abstract class ClusterMemberController<O extends HasMetadata, C> implemen
     FailedCreation.mark(object, FailedCreation.find(object, plan.parts(), _ -> true, false));
     return plan.problems().stream()
         .findFirst()
-        .map(
-            part ->
-                new Obstacle(
-                    Objects.requireNonNullElse(part.reason(), "Failed"),
-                    part.key() + ": " + part.message(),
-                    true))
-        .or(
-            () ->
-                plan.parts().parts().values().stream()
-                    .filter(part -> !part.ready())
-                    .findFirst()
-                    .map(part -> new Obstacle("Provisioning", "Waiting for " + part.key(), false)));
+        .map(part ->
+            new Obstacle(
+                Objects.requireNonNullElse(part.reason(), "Failed"),
+                part.key() + ": " + part.message(),
+                true))
+        .or(() ->
+            plan.parts().parts().values().stream()
+                .filter(part -> !part.ready())
+                .findFirst()
+                .map(part -> new Obstacle("Provisioning", "Waiting for " + part.key(), false)));
   }
 
   private void remove(PlanningScope<O, Parts> scope) {

@@ -26,11 +26,10 @@ public abstract class DeclaredCapacityController<T extends HasMetadata> implemen
     ResourcePlan.Builder<T> plan = ResourcePlan.of(template);
     if (!Marks.deleting(template)) {
       declared(template)
-          .ifPresent(
-              capacity -> {
-                fill(template, capacity);
-                plan.because(capacity.note());
-              });
+          .ifPresent(capacity -> {
+            fill(template, capacity);
+            plan.because(capacity.note());
+          });
     }
     plan.effects(HoldPlanner.watchIfRetained(template));
     return plan.build();

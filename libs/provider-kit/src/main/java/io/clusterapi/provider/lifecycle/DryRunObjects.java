@@ -31,17 +31,16 @@ public final class DryRunObjects {
     ClusterDesired cluster = snapshot.view(ClusterDesired.class).orElseThrow();
     return snapshot
         .sharedNamed(controller.type(), name)
-        .map(
-            object ->
-                new DryRunObject(
-                    object,
-                    PartOwner.of(object, controller.nameInCloud(object, snapshot)),
-                    controller.account(object, snapshot),
-                    parts -> controller.desired(parts.asMarked(object), cluster, parts, snapshot),
-                    parts ->
-                        controller
-                            .refusal(object, parts, snapshot)
-                            .map(InfraClusterController.Refusal::diagnosis)));
+        .map(object ->
+            new DryRunObject(
+                object,
+                PartOwner.of(object, controller.nameInCloud(object, snapshot)),
+                controller.account(object, snapshot),
+                parts -> controller.desired(parts.asMarked(object), cluster, parts, snapshot),
+                parts ->
+                    controller
+                        .refusal(object, parts, snapshot)
+                        .map(InfraClusterController.Refusal::diagnosis)));
   }
 
   /** One machine of a group, in one failure domain. */
@@ -89,18 +88,17 @@ public final class DryRunObjects {
       MachineCloning<M, T> cloning, MachineGroup group, ClusterSnapshot snapshot) {
     return snapshot
         .sharedNamed(cloning.templateType(), group.infrastructureName())
-        .map(
-            template -> {
-              M machine = cloning.empty();
-              machine.setMetadata(
-                  new ObjectMetaBuilder()
-                      .withNamespace(snapshot.namespace())
-                      .withName(group.name())
-                      .withUid(template.getMetadata().getUid())
-                      .build());
-              cloning.cloneInto(machine, template);
-              return machine;
-            });
+        .map(template -> {
+          M machine = cloning.empty();
+          machine.setMetadata(
+              new ObjectMetaBuilder()
+                  .withNamespace(snapshot.namespace())
+                  .withName(group.name())
+                  .withUid(template.getMetadata().getUid())
+                  .build());
+          cloning.cloneInto(machine, template);
+          return machine;
+        });
   }
 
   /** A pool with one instance. */

@@ -55,11 +55,10 @@ final class HeldSettings {
   private static Map<String, JsonNode> read(ObjectNode pool) {
     Map<String, JsonNode> settings = new TreeMap<>();
     ReplacingFields.pointers(pool)
-        .forEach(
-            pointer ->
-                settings.put(
-                    pointer.substring("/spec/".length()),
-                    pool.at(pointer).isMissingNode() ? pool.nullNode() : pool.at(pointer)));
+        .forEach(pointer ->
+            settings.put(
+                pointer.substring("/spec/".length()),
+                pool.at(pointer).isMissingNode() ? pool.nullNode() : pool.at(pointer)));
     return settings;
   }
 }

@@ -337,10 +337,8 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
         Optional.ofNullable(findings.applyTo(parts, own).accountRecord().mismatch())
             .or(() -> findMismatchOfMachines(findings, own, snapshot))
             .filter(_ -> RefusedCredentials.find(parts).isEmpty())
-            .flatMap(
-                why ->
-                    credentialsCondition()
-                        .map(type -> new Refusal(type, AccountRecord.MISMATCH, why)));
+            .flatMap(why ->
+                credentialsCondition().map(type -> new Refusal(type, AccountRecord.MISMATCH, why)));
     mismatch.ifPresentOrElse(
         refusal -> reportRefusal(object, refusal, snapshot),
         () -> InfraContract.removeConditions(object, AccountRecord.MISMATCH));
@@ -351,15 +349,12 @@ public abstract class InfraClusterController<C extends HasMetadata> implements C
   private Optional<String> findMismatchOfMachines(
       AccountFindings findings, Account own, ClusterSnapshot snapshot) {
     return findings.byAccount().entrySet().stream()
-        .filter(
-            found ->
-                found.getValue().mismatch() != null
-                    && found.getKey().identity().equals(own.identity()))
-        .filter(
-            found ->
-                snapshot.all(machineType()).stream()
-                    .flatMap(machine -> snapshot.memory(machine, Parts.class).stream())
-                    .anyMatch(known -> known.mayUse(found.getKey())))
+        .filter(found ->
+            found.getValue().mismatch() != null && found.getKey().identity().equals(own.identity()))
+        .filter(found ->
+            snapshot.all(machineType()).stream()
+                .flatMap(machine -> snapshot.memory(machine, Parts.class).stream())
+                .anyMatch(known -> known.mayUse(found.getKey())))
         .map(found -> found.getValue().mismatch())
         .sorted()
         .findFirst();

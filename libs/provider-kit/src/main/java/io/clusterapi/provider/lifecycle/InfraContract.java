@@ -127,12 +127,11 @@ public final class InfraContract {
 
   static List<Address> addresses(HasMetadata machine) {
     return list(at(machine, "status", "addresses")).stream()
-        .map(
-            address ->
-                Address.newBuilder()
-                    .setType(text(at(address, "type")))
-                    .setAddress(text(at(address, "address")))
-                    .build())
+        .map(address ->
+            Address.newBuilder()
+                .setType(text(at(address, "type")))
+                .setAddress(text(at(address, "address")))
+                .build())
         .toList();
   }
 

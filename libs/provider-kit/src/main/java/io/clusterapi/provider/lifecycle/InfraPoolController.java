@@ -219,23 +219,21 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
       removal.remove(scope);
     } else {
       request(object, snapshot)
-          .ifPresent(
-              request -> {
-                if (request.getDiscarded()) {
-                  scope.effect(
-                      new Effect.Delete(
-                          object,
-                          Note.of(
-                              LifecycleReason.PoolDeleted,
-                              "MachinePool %s is being deleted",
-                              request.getMeta().getName())));
-                } else {
-                  Optional<Obstacle> obstacle = build(scope, request);
-                  FailedCreation.mark(
-                      object, new PoolCreation<>(this).findNotCreated(scope, obstacle));
-                  new PoolPublishing<>(this).show(scope, obstacle);
-                }
-              });
+          .ifPresent(request -> {
+            if (request.getDiscarded()) {
+              scope.effect(
+                  new Effect.Delete(
+                      object,
+                      Note.of(
+                          LifecycleReason.PoolDeleted,
+                          "MachinePool %s is being deleted",
+                          request.getMeta().getName())));
+            } else {
+              Optional<Obstacle> obstacle = build(scope, request);
+              FailedCreation.mark(object, new PoolCreation<>(this).findNotCreated(scope, obstacle));
+              new PoolPublishing<>(this).show(scope, obstacle);
+            }
+          });
     }
     return scope.build();
   }
@@ -289,10 +287,9 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     Optional<String> refusal =
         new PoolCreation<>(this)
             .findNamesake(object, snapshot)
-            .or(
-                () ->
-                    refusal(permitted(scope), context, scope.memory(), snapshot)
-                        .map(Diagnosis::message));
+            .or(() ->
+                refusal(permitted(scope), context, scope.memory(), snapshot)
+                    .map(Diagnosis::message));
     if (refusal.isPresent()) {
       return Optional.of(new Obstacle(InfraMachineController.NOT_PERMITTED, refusal.get(), true));
     }
@@ -314,27 +311,22 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
     image.ifPresent(found -> scope.effect(found.follow(object)));
     return plan.problems().stream()
         .findFirst()
-        .map(
-            part ->
-                new Obstacle(
-                    part.reason() == null ? "Failed" : part.reason(),
-                    part.key() + ": " + part.message(),
-                    true))
-        .or(
-            () ->
-                problem(marked, context, plan.parts())
-                    .map(
-                        found ->
-                            new Obstacle("ScalingFailed", found.message(), true, found.field())))
+        .map(part ->
+            new Obstacle(
+                part.reason() == null ? "Failed" : part.reason(),
+                part.key() + ": " + part.message(),
+                true))
+        .or(() ->
+            problem(marked, context, plan.parts())
+                .map(found -> new Obstacle("ScalingFailed", found.message(), true, found.field())))
         .or(() -> image.flatMap(PoolImageUse::findObstacle))
         .or(() -> findWait(marked, context, plan.parts()))
-        .or(
-            () ->
-                group(object, Optional.of(request), plan.parts()).isPresent()
-                    ? Optional.empty()
-                    : Optional.of(
-                        new Obstacle(
-                            "Provisioning", "The pool's instance group is being created", false)));
+        .or(() ->
+            group(object, Optional.of(request), plan.parts()).isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                    new Obstacle(
+                        "Provisioning", "The pool's instance group is being created", false)));
   }
 
   final void carryOut(PartPlan plan, PlanningScope<?, Parts> scope) {
@@ -360,9 +352,8 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
   static Optional<PoolInstancesDesired> request(HasMetadata object, ClusterSnapshot snapshot) {
     return Marks.owner(object, OWNER)
         .flatMap(owner -> snapshot.view(PoolInstancesDesired.class, OWNER, owner.getName()))
-        .filter(
-            request ->
-                refersTo(request, object) && Marks.ownedBy(object, request.getMeta().getUid()));
+        .filter(request ->
+            refersTo(request, object) && Marks.ownedBy(object, request.getMeta().getUid()));
   }
 
   private static boolean refersTo(PoolInstancesDesired request, HasMetadata object) {
@@ -373,10 +364,9 @@ public abstract class InfraPoolController<P extends HasMetadata, C extends HasMe
   protected static boolean isClusterDeleted(ClusterSnapshot snapshot) {
     return snapshot
         .view(ClusterDesired.class)
-        .filter(
-            cluster ->
-                cluster.getMeta().getDeletedAt() != null
-                    || InfraClusterController.stage(snapshot, cluster) != DeletionStage.NONE)
+        .filter(cluster ->
+            cluster.getMeta().getDeletedAt() != null
+                || InfraClusterController.stage(snapshot, cluster) != DeletionStage.NONE)
         .isPresent();
   }
 

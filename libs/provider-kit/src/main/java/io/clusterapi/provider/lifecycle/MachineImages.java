@@ -82,11 +82,8 @@ final class MachineImages<M extends HasMetadata, C extends HasMetadata> {
         controller
             .instance(parts)
             .filter(part -> part.id() != null)
-            .map(
-                part ->
-                    use.query().pinnable()
-                        ? part.attribute(ImageUse.ATTRIBUTE)
-                        : use.query().label())
+            .map(part ->
+                use.query().pinnable() ? part.attribute(ImageUse.ATTRIBUTE) : use.query().label())
             .filter(id -> !id.isEmpty())
             .map(Set::of);
     return use.follow(machine, booted, !isCreated(parts));
@@ -96,32 +93,24 @@ final class MachineImages<M extends HasMetadata, C extends HasMetadata> {
   List<ImageUse> findAll(C cluster, ClusterSnapshot snapshot) {
     Parts clusterParts = snapshot.memory(cluster, Parts.class).orElse(Parts.NONE);
     return snapshot.groups(alike).entrySet().stream()
-        .flatMap(
-            group -> {
-              M machine = group.getValue().getFirst();
-              Parts parts = snapshot.memory(machine, Parts.class).orElse(Parts.NONE);
-              return HostRequest.of(machine, snapshot)
-                  .filter(_ -> Marks.hasFinalizer(machine, controller.finalizer()))
-                  .map(
-                      request ->
-                          new HostContext<>(cluster, clusterParts, request, snapshot.cluster()))
-                  .flatMap(context -> find(machine, context, parts, snapshot))
-                  .map(
-                      use ->
-                          runs(parts) && use.booted().isEmpty() && group.getKey().planned()
-                              ? use.unidentified()
-                              : use)
-                  .map(
-                      use ->
-                          controller
-                              .denial(cluster, parts, snapshot)
-                              .map(use::unreadable)
-                              .orElse(use))
-                  // No read will come for a machine that requests none.
-                  .filter(use -> group.getKey().planned() || use.isAnswered())
-                  .filter(use -> !use.canWaitForBoot())
-                  .stream();
-            })
+        .flatMap(group -> {
+          M machine = group.getValue().getFirst();
+          Parts parts = snapshot.memory(machine, Parts.class).orElse(Parts.NONE);
+          return HostRequest.of(machine, snapshot)
+              .filter(_ -> Marks.hasFinalizer(machine, controller.finalizer()))
+              .map(request -> new HostContext<>(cluster, clusterParts, request, snapshot.cluster()))
+              .flatMap(context -> find(machine, context, parts, snapshot))
+              .map(use ->
+                  runs(parts) && use.booted().isEmpty() && group.getKey().planned()
+                      ? use.unidentified()
+                      : use)
+              .map(use ->
+                  controller.denial(cluster, parts, snapshot).map(use::unreadable).orElse(use))
+              // No read will come for a machine that requests none.
+              .filter(use -> group.getKey().planned() || use.isAnswered())
+              .filter(use -> !use.canWaitForBoot())
+              .stream();
+        })
         .toList();
   }
 

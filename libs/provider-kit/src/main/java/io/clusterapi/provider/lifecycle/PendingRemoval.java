@@ -34,12 +34,11 @@ public record PendingRemoval(
       Controller<T> controller, ClusterSnapshot snapshot) {
     return snapshot.all(controller.type()).stream()
         .filter(object -> !Marks.managedElsewhere(object))
-        .flatMap(
-            object ->
-                snapshot
-                    .memory(object, Parts.class)
-                    .map(stored -> of(controller, object, stored, snapshot))
-                    .stream())
+        .flatMap(object ->
+            snapshot
+                .memory(object, Parts.class)
+                .map(stored -> of(controller, object, stored, snapshot))
+                .stream())
         .toList();
   }
 

@@ -87,9 +87,8 @@ public final class PoolAdoption<P extends HasMetadata> implements ClusterPlanner
     return !adopted
         && !Marks.deleting(pool)
         && Marks.owner(pool, InfraPoolController.OWNER)
-            .map(
-                other ->
-                    other.getName().equals(owner.getName()) || isStuck(other.getName(), snapshot))
+            .map(other ->
+                other.getName().equals(owner.getName()) || isStuck(other.getName(), snapshot))
             .orElse(true);
   }
 

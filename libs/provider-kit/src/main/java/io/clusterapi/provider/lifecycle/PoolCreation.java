@@ -20,17 +20,15 @@ record PoolCreation<P extends HasMetadata, C extends HasMetadata>(InfraPoolContr
             : pools.nameInCloud(object, snapshot);
     return name.stream()
         .flatMap(_ -> snapshot.all(pools.type()).stream())
-        .filter(
-            other ->
-                Marks.hasFinalizer(other, pools.finalizer())
-                    && pools.nameInCloud(other, snapshot).equals(name))
+        .filter(other ->
+            Marks.hasFinalizer(other, pools.finalizer())
+                && pools.nameInCloud(other, snapshot).equals(name))
         .flatMap(other -> Marks.owner(other, InfraPoolController.OWNER).stream())
         .findFirst()
-        .map(
-            owner ->
-                ("The cloud's pool named %s already belongs to MachinePool %s."
-                        + " Choose another %s, or delete that MachinePool and its nodes so that this pool can be created")
-                    .formatted(name.get(), owner.getName(), pools.nameField()));
+        .map(owner ->
+            ("The cloud's pool named %s already belongs to MachinePool %s."
+                    + " Choose another %s, or delete that MachinePool and its nodes so that this pool can be created")
+                .formatted(name.get(), owner.getName(), pools.nameField()));
   }
 
   Optional<NotCreated> findNotCreated(PlanningScope<P, Parts> scope, Optional<Obstacle> obstacle) {

@@ -28,48 +28,43 @@ record PoolImageUse(ImageUse use, PoolImages shown) {
     }
     return InfraPoolController.request(pool, snapshot)
         .filter(request -> request.getLaunch() != null)
-        .flatMap(
-            request -> {
-              PoolContext<C> context = controller.context(cluster.get(), request, snapshot);
-              Optional<ImagePin> pin =
-                  ImagePin.inForce(
-                      ImageReporter.annotationsOfCluster(snapshot),
-                      request.getMeta().getAnnotations());
-              String user = pool.getKind() + " " + pool.getMetadata().getName();
-              return controller
-                  .imageQuery(
-                      HeldSettings.apply(pool, controller.type(), parts),
-                      context,
-                      controller.account(cluster.get(), snapshot))
-                  .map(
-                      query -> {
-                        PoolImages shown = controller.images(parts);
-                        return new PoolImageUse(
-                            ImageUse.of(pool, query, pin, shown.launch(), user, snapshot), shown);
-                      });
-            });
+        .flatMap(request -> {
+          PoolContext<C> context = controller.context(cluster.get(), request, snapshot);
+          Optional<ImagePin> pin =
+              ImagePin.inForce(
+                  ImageReporter.annotationsOfCluster(snapshot), request.getMeta().getAnnotations());
+          String user = pool.getKind() + " " + pool.getMetadata().getName();
+          return controller
+              .imageQuery(
+                  HeldSettings.apply(pool, controller.type(), parts),
+                  context,
+                  controller.account(cluster.get(), snapshot))
+              .map(query -> {
+                PoolImages shown = controller.images(parts);
+                return new PoolImageUse(
+                    ImageUse.of(pool, query, pin, shown.launch(), user, snapshot), shown);
+              });
+        });
   }
 
   static <P extends HasMetadata, C extends HasMetadata> List<ImageUse> findAll(
       InfraPoolController<P, C> controller, ClusterSnapshot snapshot) {
     return snapshot.all(controller.type()).stream()
-        .flatMap(
-            pool -> {
-              Parts parts = snapshot.memory(pool, Parts.class).orElse(Parts.NONE);
-              Optional<String> denial =
-                  controller
-                      .infrastructure(snapshot)
-                      .flatMap(cluster -> controller.denial(cluster, parts, snapshot));
-              boolean planned = !Marks.deleting(pool) && !Marks.paused(pool, Optional.empty());
-              return find(controller, pool, parts, snapshot)
-                  .map(
-                      found ->
-                          denial
-                              .map(found.use::unreadable)
-                              .orElseGet(planned ? found::toReport : found::use))
-                  .filter(use -> planned || use.isAnswered())
-                  .stream();
-            })
+        .flatMap(pool -> {
+          Parts parts = snapshot.memory(pool, Parts.class).orElse(Parts.NONE);
+          Optional<String> denial =
+              controller
+                  .infrastructure(snapshot)
+                  .flatMap(cluster -> controller.denial(cluster, parts, snapshot));
+          boolean planned = !Marks.deleting(pool) && !Marks.paused(pool, Optional.empty());
+          return find(controller, pool, parts, snapshot)
+              .map(found ->
+                  denial
+                      .map(found.use::unreadable)
+                      .orElseGet(planned ? found::toReport : found::use))
+              .filter(use -> planned || use.isAnswered())
+              .stream();
+        })
         .toList();
   }
 

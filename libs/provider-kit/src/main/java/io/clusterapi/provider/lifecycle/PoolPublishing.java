@@ -65,11 +65,10 @@ record PoolPublishing<P extends HasMetadata, C extends HasMetadata>(
             && !pools.awaitsData(request, scope.snapshot())
             && pools.findImage(scope).filter(image -> image.use().choose().waits()).isEmpty()
             && parts.parts().values().stream()
-                .allMatch(
-                    part ->
-                        part.operation() == null
-                            && part.failures() == 0
-                            && (part.ready() || !part.exists()));
+                .allMatch(part ->
+                    part.operation() == null
+                        && part.failures() == 0
+                        && (part.ready() || !part.exists()));
     boolean kept =
         !ReplacingFields.fingerprint(pools.permitted(scope))
             .equals(ReplacingFields.fingerprint(scope.object()));
@@ -80,12 +79,11 @@ record PoolPublishing<P extends HasMetadata, C extends HasMetadata>(
             || (launch != null
                 && pools
                     .infrastructure(scope.snapshot())
-                    .filter(
-                        cluster ->
-                            pools.holdsUpdate(
-                                parts.asMarked(scope.object()),
-                                pools.context(cluster, request, scope.snapshot()),
-                                parts))
+                    .filter(cluster ->
+                        pools.holdsUpdate(
+                            parts.asMarked(scope.object()),
+                            pools.context(cluster, request, scope.snapshot()),
+                            parts))
                     .isPresent()));
   }
 }

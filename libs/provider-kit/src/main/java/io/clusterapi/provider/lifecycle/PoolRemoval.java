@@ -20,10 +20,9 @@ record PoolRemoval<P extends HasMetadata, C extends HasMetadata>(InfraPoolContro
         InfraPoolController.request(object, scope.snapshot())
             .filter(
                 request -> !request.getDiscarded() && Marks.hasFinalizer(object, pools.finalizer()))
-            .filter(
-                _ ->
-                    pools.isIndispensable(object, scope.memory(), scope.snapshot())
-                        || DeletionProtection.findHold(object, scope.snapshot()).isPresent())
+            .filter(_ ->
+                pools.isIndispensable(object, scope.memory(), scope.snapshot())
+                    || DeletionProtection.findHold(object, scope.snapshot()).isPresent())
             .map(request -> InfraPoolController.OWNER + " " + request.getMeta().getName());
     UsageMarks.setWaiting(object.getMetadata(), user);
     return user.isPresent();

@@ -51,19 +51,17 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
   static <C extends HasMetadata> Redeclaration ofCluster(
       C object, String finalizer, ClusterSnapshot snapshot, ResourcePlan.Builder<C> plan) {
     return stored(object, snapshot)
-        .orElseGet(
-            () -> {
-              if (startsAnew(object)) {
-                dropAll(snapshot, plan);
-                return begin(Parts.NONE);
-              }
-              return remains(object, snapshot).stream()
-                  .max(Comparator.comparing(Remains::leftAt))
-                  .map(
-                      left ->
-                          adopt(object, left, parts(left).unconfirmed(), finalizer, snapshot, plan))
-                  .orElseGet(() -> withoutRemains(object, finalizer));
-            });
+        .orElseGet(() -> {
+          if (startsAnew(object)) {
+            dropAll(snapshot, plan);
+            return begin(Parts.NONE);
+          }
+          return remains(object, snapshot).stream()
+              .max(Comparator.comparing(Remains::leftAt))
+              .map(
+                  left -> adopt(object, left, parts(left).unconfirmed(), finalizer, snapshot, plan))
+              .orElseGet(() -> withoutRemains(object, finalizer));
+        });
   }
 
   /** For an infrastructure cluster that only looks parts up, and so has nothing to adopt. */
@@ -133,15 +131,13 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
     String earlier = left.object().getKind() + " " + left.object().getMetadata().getName();
     Optional<String> refusal =
         otherTenant(left, earlier, snapshot)
-            .or(
-                () ->
-                    firstDifference("spec", spec(object), spec(left.object()))
-                        .map(
-                            field ->
-                                ("%s differs from its value in the removed %s, whose cloud resources still exist."
-                                        + " Either adopt those resources by restoring the field's earlier value or omitting the"
-                                        + " field (you can change it after the adoption), or %s")
-                                    .formatted(field, earlier, OR_ANEW)));
+            .or(() ->
+                firstDifference("spec", spec(object), spec(left.object()))
+                    .map(field ->
+                        ("%s differs from its value in the removed %s, whose cloud resources still exist."
+                                + " Either adopt those resources by restoring the field's earlier value or omitting the"
+                                + " field (you can change it after the adoption), or %s")
+                            .formatted(field, earlier, OR_ANEW)));
     if (refusal.isPresent() && hasMadeSomething(parts)) {
       return refuse(refusal.get());
     }
@@ -178,12 +174,11 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
     }
     return namespace
         .filter(meta -> meta.getCreatedAt().isAfter(left.leftAt()))
-        .map(
-            _ ->
-                ("A removed %s left cloud resources behind."
-                        + " This object does not adopt them, because Namespace %s has since been recreated and may"
-                        + " have a different owner. Either choose another name for the cluster, or %s")
-                    .formatted(left.object().getKind(), name, OR_ANEW));
+        .map(_ ->
+            ("A removed %s left cloud resources behind."
+                    + " This object does not adopt them, because Namespace %s has since been recreated and may"
+                    + " have a different owner. Either choose another name for the cluster, or %s")
+                .formatted(left.object().getKind(), name, OR_ANEW));
   }
 
   /**
@@ -206,11 +201,10 @@ record Redeclaration(Parts parts, Optional<String> refusal) {
         declared.isArray()
             ? declared
                 .valueStream()
-                .allMatch(
-                    item ->
-                        earlier
-                            .valueStream()
-                            .anyMatch(old -> firstDifference(path, item, old).isEmpty()))
+                .allMatch(item ->
+                    earlier
+                        .valueStream()
+                        .anyMatch(old -> firstDifference(path, item, old).isEmpty()))
             : declared.equals(earlier) || isUnset(path, declared);
     return same ? Optional.empty() : Optional.of(path);
   }

@@ -39,13 +39,12 @@ public record TemplateCapacities<T extends HasMetadata>(
     return new Plan(
         unfilled.stream().map(this::lookup).distinct().toList(),
         unfilled.stream()
-            .flatMap(
-                template ->
-                    parts
-                        .ready(lookup(template).key())
-                        .flatMap(part -> Capacity.of(part.attributes()))
-                        .map(capacity -> update(template, capacity))
-                        .stream())
+            .flatMap(template ->
+                parts
+                    .ready(lookup(template).key())
+                    .flatMap(part -> Capacity.of(part.attributes()))
+                    .map(capacity -> update(template, capacity))
+                    .stream())
             .toList());
   }
 
@@ -61,9 +60,8 @@ public record TemplateCapacities<T extends HasMetadata>(
             ClusterOwner.templatesOf(snapshot, machineType),
             snapshot.views(MachineDeploymentDesired.class).stream()
                 .map(MachineDeploymentDesired::getInfrastructureRef)
-                .filter(
-                    template ->
-                        template != null && template.getKind().equals(Kinds.of(type).kind()))
+                .filter(template ->
+                    template != null && template.getKind().equals(Kinds.of(type).kind()))
                 .map(template -> template.getName()))
         .flatMap(names -> names)
         .distinct()

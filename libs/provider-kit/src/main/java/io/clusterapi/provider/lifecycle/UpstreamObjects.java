@@ -59,10 +59,9 @@ public final class UpstreamObjects {
         snapshot
             .view(ClusterDesired.class)
             .filter(found -> Marks.ownedBy(object, found.getMeta().getUid()))
-            .orElseThrow(
-                () ->
-                    new Unfit(
-                        "is not owned by its Cluster.\nWait until upstream Cluster API has set metadata.ownerReferences."));
+            .orElseThrow(() ->
+                new Unfit(
+                    "is not owned by its Cluster.\nWait until upstream Cluster API has set metadata.ownerReferences."));
     controller.denial(object, Parts.NONE, snapshot).ifPresent(UpstreamObjects::refuse);
     return new UpstreamObject(
         object,
@@ -83,10 +82,9 @@ public final class UpstreamObjects {
     HostRequest request =
         HostRequest.of(object, snapshot)
             .filter(found -> found.reported() && !providerId.isEmpty())
-            .orElseThrow(
-                () ->
-                    new Unfit(
-                        "has no Machine or no spec.providerID.\nWait until upstream Cluster API has provisioned or deleted it."));
+            .orElseThrow(() ->
+                new Unfit(
+                    "has no Machine or no spec.providerID.\nWait until upstream Cluster API has provisioned or deleted it."));
     // Upstream cuts the names of Windows hosts, so two of its machines can share a host.
     for (M other : controller.findByProviderId(providerId, snapshot)) {
       if (!other.getMetadata().getUid().equals(object.getMetadata().getUid())) {
@@ -98,10 +96,9 @@ public final class UpstreamObjects {
     C cluster =
         snapshot.all(controller.clusterType()).stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new Unfit(
-                        "has no infrastructure cluster object, so its cloud account is unknown."));
+            .orElseThrow(() ->
+                new Unfit(
+                    "has no infrastructure cluster object, so its cloud account is unknown."));
     Optional<Parts> clusterParts = snapshot.memory(cluster, Parts.class);
     if (clusterParts.isEmpty() && !Marks.managedElsewhere(cluster)) {
       throw new Unfit(

@@ -67,9 +67,8 @@ public final class V1Beta1Conditions {
   public V1Beta1Conditions addCause(String type, ConditionCause.Code code, String subject) {
     conditions.stream()
         .filter(condition -> condition.type.equals(type))
-        .forEach(
-            condition ->
-                condition.cause = new ConditionCause(code, subject, condition.message).toMap());
+        .forEach(condition ->
+            condition.cause = new ConditionCause(code, subject, condition.message).toMap());
     return this;
   }
 
@@ -83,9 +82,8 @@ public final class V1Beta1Conditions {
   /** Shows {@link HostPlacement#warning} for as long as it applies. */
   public V1Beta1Conditions reportPlacement(HostRequest request, String zone) {
     return HostPlacement.warning(request, zone)
-        .map(
-            message ->
-                isFalse(HostPlacement.CONDITION, Severity.Warning, HostPlacement.REASON, message))
+        .map(message ->
+            isFalse(HostPlacement.CONDITION, Severity.Warning, HostPlacement.REASON, message))
         .orElseGet(() -> remove(HostPlacement.CONDITION));
   }
 
@@ -131,18 +129,15 @@ public final class V1Beta1Conditions {
         .filter(condition -> condition.type.equals(READY))
         .filter(ready -> Severity.Info.name().equals(ready.severity))
         .findFirst()
-        .map(
-            ready ->
-                set(
-                    READY,
-                    ready.status,
-                    ready.severity,
-                    ready.reason,
-                    "%d of %d completed%s"
-                        .formatted(
-                            done,
-                            counted.size(),
-                            ready.message == null ? "" : ", " + ready.message)))
+        .map(ready ->
+            set(
+                READY,
+                ready.status,
+                ready.severity,
+                ready.reason,
+                "%d of %d completed%s"
+                    .formatted(
+                        done, counted.size(), ready.message == null ? "" : ", " + ready.message)))
         .orElse(this);
   }
 

@@ -115,11 +115,10 @@ public final class RateLimiter {
       return acquire(account, callClass);
     }
     return Uni.createFrom()
-        .deferred(
-            () ->
-                urgency.share() < 1
-                    ? consume(new Key(account, callClass, urgency))
-                    : Uni.createFrom().voidItem())
+        .deferred(() ->
+            urgency.share() < 1
+                ? consume(new Key(account, callClass, urgency))
+                : Uni.createFrom().voidItem())
         .chain(() -> Uni.createFrom().<Void>emitter(done -> awaitSpare(account, callClass, done)))
         .chain(() -> acquire(account, callClass));
   }
@@ -144,20 +143,18 @@ public final class RateLimiter {
   public Uni<Void> acquire(Account account, CallClass callClass) {
     Key key = new Key(account, callClass);
     return Uni.createFrom()
-        .deferred(
-            () ->
-                closed(key)
-                    .map(wait -> pause(wait).flatMap(_ -> acquire(account, callClass)))
-                    .orElseGet(
-                        () ->
-                            token(key)
-                                .flatMap(
-                                    // Calls that were already queued wait for the named time too.
-                                    // Otherwise a queue of a hundred would go on calling.
-                                    _ ->
-                                        closed(key).isPresent()
-                                            ? acquire(account, callClass)
-                                            : permission.get())));
+        .deferred(() ->
+            closed(key)
+                .map(wait -> pause(wait).flatMap(_ -> acquire(account, callClass)))
+                .orElseGet(() ->
+                    token(key)
+                        .flatMap(
+                            // Calls that were already queued wait for the named time too.
+                            // Otherwise a queue of a hundred would go on calling.
+                            _ ->
+                                closed(key).isPresent()
+                                    ? acquire(account, callClass)
+                                    : permission.get())));
   }
 
   Uni<Void> permitted() {
@@ -196,12 +193,11 @@ public final class RateLimiter {
   public void throttled(Account account, CallClass callClass, Optional<Duration> retryAfter) {
     Key key = new Key(account, callClass);
     bucket(key).tryConsumeAsMuchAsPossible();
-    retryAfter.ifPresent(
-        wait ->
-            closedUntil.merge(
-                key,
-                clock.instant().plus(wait),
-                (first, second) -> first.isAfter(second) ? first : second));
+    retryAfter.ifPresent(wait ->
+        closedUntil.merge(
+            key,
+            clock.instant().plus(wait),
+            (first, second) -> first.isAfter(second) ? first : second));
   }
 
   /**
@@ -233,13 +229,12 @@ public final class RateLimiter {
     // A bucket serves in the order of arrival. So only one call waits in it, and the others take
     // turns: 56 new instances of a storm would keep a neighbour in the account waiting for 28 s.
     return Uni.createFrom()
-        .context(
-            context ->
-                gates
-                    .computeIfAbsent(key, _ -> new Gate(1))
-                    .pass(
-                        Rank.find(context).orElse(Rank.COMMON),
-                        Uni.createFrom().deferred(() -> consume(key))));
+        .context(context ->
+            gates
+                .computeIfAbsent(key, _ -> new Gate(1))
+                .pass(
+                    Rank.find(context).orElse(Rank.COMMON),
+                    Uni.createFrom().deferred(() -> consume(key))));
   }
 
   private long cost(Key key) {

@@ -36,13 +36,12 @@ public abstract class ManagedClusterController<C extends HasMetadata, P extends 
         .map(ClusterDesired::getControlPlaneRef)
         .map(Reference::getKind)
         .filter(kind -> !kind.equals(planes.name()))
-        .map(
-            kind ->
-                new Refusal(
-                    V1Beta1Conditions.READY,
-                    "NotSupported",
-                    "spec.controlPlaneRef of the Cluster: only the kind %s is supported with an %s, found %s"
-                        .formatted(planes.name(), object.getKind(), kind)));
+        .map(kind ->
+            new Refusal(
+                V1Beta1Conditions.READY,
+                "NotSupported",
+                "spec.controlPlaneRef of the Cluster: only the kind %s is supported with an %s, found %s"
+                    .formatted(planes.name(), object.getKind(), kind)));
   }
 
   @Override

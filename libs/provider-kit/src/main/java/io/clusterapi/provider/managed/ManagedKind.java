@@ -51,9 +51,8 @@ public record ManagedKind<P extends HasMetadata>(Class<P> type, String available
 
   ManagedService service() {
     return ManagedService.of(name())
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    name() + " is missing in its descriptor's managedServices()"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                name() + " is missing in its descriptor's managedServices()"));
   }
 }

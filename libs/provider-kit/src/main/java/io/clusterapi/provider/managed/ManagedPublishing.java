@@ -74,11 +74,10 @@ public final class ManagedPublishing {
     copy(own, source, "Initialized").filter(_ -> !ready).ifPresent(conditions::add);
     copy(own, kind.updating(), "RollingOut")
         .filter(updating -> updating.getStatus() == ConditionStatus.TRUE)
-        .map(
-            updating ->
-                Condition.newBuilder(updating)
-                    .setMessage(kind.service().name() + " is updating the control plane")
-                    .build())
+        .map(updating ->
+            Condition.newBuilder(updating)
+                .setMessage(kind.service().name() + " is updating the control plane")
+                .build())
         .ifPresent(conditions::add);
     return ControlPlaneObserved.newBuilder()
         .setMeta(meta)
@@ -99,11 +98,10 @@ public final class ManagedPublishing {
     return conditions.stream()
         .filter(condition -> condition.getType().equals(from))
         .findFirst()
-        .map(
-            found ->
-                Condition.newBuilder(found)
-                    .setType(to)
-                    .setReason(found.getStatus() == ConditionStatus.TRUE ? to : found.getReason())
-                    .build());
+        .map(found ->
+            Condition.newBuilder(found)
+                .setType(to)
+                .setReason(found.getStatus() == ConditionStatus.TRUE ? to : found.getReason())
+                .build());
   }
 }

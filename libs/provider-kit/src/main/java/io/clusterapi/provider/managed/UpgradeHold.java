@@ -37,13 +37,10 @@ final class UpgradeHold {
             0,
             declared,
             behind.orElse(null))
-        .at(
-            () ->
-                new CheckGate.Position(
-                    begun && behind.isPresent()
-                        ? Checkpoint.Stage.Replacing
-                        : Checkpoint.Stage.Ready,
-                    List.of(behind.isPresent()),
-                    _ -> false));
+        .at(() ->
+            new CheckGate.Position(
+                begun && behind.isPresent() ? Checkpoint.Stage.Replacing : Checkpoint.Stage.Ready,
+                List.of(behind.isPresent()),
+                _ -> false));
   }
 }

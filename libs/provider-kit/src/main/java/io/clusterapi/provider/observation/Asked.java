@@ -54,11 +54,10 @@ record Asked(Watched watched, PartWatchRequest request, boolean onlyFaults) {
     Uni<List<Sighting>> faults = group.driver.observeFaults(account, spared);
     return full.isEmpty()
         ? faults
-        : faults.flatMap(
-            found ->
-                group
-                    .driver
-                    .observe(account, full)
-                    .map(others -> Stream.concat(found.stream(), others.stream()).toList()));
+        : faults.flatMap(found ->
+            group
+                .driver
+                .observe(account, full)
+                .map(others -> Stream.concat(found.stream(), others.stream()).toList()));
   }
 }

@@ -82,13 +82,12 @@ final class CompressedRequests {
   }
 
   private static void write(ByteArrayOutputStream out, Map<String, String> texts) {
-    texts.forEach(
-        (name, text) -> {
-          if (text != null) {
-            write(out, name);
-            write(out, text);
-          }
-        });
+    texts.forEach((name, text) -> {
+      if (text != null) {
+        write(out, name);
+        write(out, text);
+      }
+    });
     write(out, (String) null);
   }
 

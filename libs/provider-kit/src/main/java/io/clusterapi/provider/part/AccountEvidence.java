@@ -39,10 +39,9 @@ public record AccountEvidence(Map<PartOwner, Parts> owners, List<List<String>> k
     boolean recorded = !recorded().isEmpty();
     return owners.values().stream()
         .flatMap(parts -> parts.parts().values().stream())
-        .anyMatch(
-            part ->
-                (isWitness(part) && part.phase() != PartPhase.TERMINATING)
-                    || (recorded && isUnfinished(part)));
+        .anyMatch(part ->
+            (isWitness(part) && part.phase() != PartPhase.TERMINATING)
+                || (recorded && isUnfinished(part)));
   }
 
   /** A deletion that the cloud has not accepted, or a creation that may have taken effect. */
@@ -57,12 +56,11 @@ public record AccountEvidence(Map<PartOwner, Parts> owners, List<List<String>> k
   /** The resources to search for, by kind. An account that shows one of them is the cluster's. */
   public List<List<PartWatchRequest>> witnesses(Account account) {
     return kinds.stream()
-        .map(
-            group ->
-                group.stream()
-                    .map(kind -> witnesses(account, kind))
-                    .filter(some -> !some.isEmpty())
-                    .toList())
+        .map(group ->
+            group.stream()
+                .map(kind -> witnesses(account, kind))
+                .filter(some -> !some.isEmpty())
+                .toList())
         .filter(group -> !group.isEmpty())
         .findFirst()
         .orElse(List.of());
@@ -71,16 +69,13 @@ public record AccountEvidence(Map<PartOwner, Parts> owners, List<List<String>> k
   /** Each is asked for as a ready part, since drivers excuse the absence of a new one. */
   private List<PartWatchRequest> witnesses(Account account, String kind) {
     List<PartWatchRequest> requests = new ArrayList<>();
-    owners.forEach(
-        (owner, parts) ->
-            parts
-                .ofKind(kind)
-                .filter(this::isWitness)
-                .forEach(
-                    part ->
-                        requests.add(
-                            PartWatchRequest.of(
-                                account, owner.owning(parts), part, PartPhase.READY))));
+    owners.forEach((owner, parts) ->
+        parts
+            .ofKind(kind)
+            .filter(this::isWitness)
+            .forEach(part ->
+                requests.add(
+                    PartWatchRequest.of(account, owner.owning(parts), part, PartPhase.READY))));
     return requests;
   }
 

@@ -173,17 +173,16 @@ final class PartChanges {
           .filter(
               sighting -> part.trace().equals(sighting.id()) && sighting.knownAsOf() == part.asOf())
           .filter(sighting -> !part.busy() || hasEnded(part, sighting))
-          .ifPresent(
-              sighting -> {
-                if (part.busy()) {
-                  effects.add(new Effect.Forget(part.operation()));
-                }
-                parts.put(
-                    part.key(),
-                    sighting.presence() == Sighting.Presence.UNSEEN
-                        ? part.observedWith(sighting.message())
-                        : seen(part, sighting).observedWith(null));
-              });
+          .ifPresent(sighting -> {
+            if (part.busy()) {
+              effects.add(new Effect.Forget(part.operation()));
+            }
+            parts.put(
+                part.key(),
+                sighting.presence() == Sighting.Presence.UNSEEN
+                    ? part.observedWith(sighting.message())
+                    : seen(part, sighting).observedWith(null));
+          });
     }
   }
 
@@ -192,10 +191,9 @@ final class PartChanges {
     boolean made = part.phase() == PartPhase.READY || part.phase() == PartPhase.PENDING;
     return made
         && situation.operations().stream()
-            .anyMatch(
-                operation ->
-                    operation.id().equals(part.operation())
-                        && operation.phase() == OperationState.Phase.RETRYING);
+            .anyMatch(operation ->
+                operation.id().equals(part.operation())
+                    && operation.phase() == OperationState.Phase.RETRYING);
   }
 
   private static boolean hasEnded(PartState part, Sighting sighting) {

@@ -296,11 +296,10 @@ public final class PartGraph {
 
   private boolean dependenciesReady(PartSpec spec) {
     return allInputs(spec)
-        .allMatch(
-            key -> {
-              PartState part = parts.get(key);
-              return part != null && part.ready() && part.id() != null;
-            });
+        .allMatch(key -> {
+          PartState part = parts.get(key);
+          return part != null && part.ready() && part.id() != null;
+        });
   }
 
   private static Stream<String> allInputs(PartSpec spec) {

@@ -112,17 +112,16 @@ public record Parts(
    */
   public Parts withDeletionParameter(Set<String> kinds, String field, List<String> value) {
     Map<String, PartState> states = new TreeMap<>(parts);
-    states.replaceAll(
-        (_, part) -> {
-          if (!kinds.contains(part.kind()) || !part.exists() || part.adopted()) {
-            return part;
-          }
-          ObjectNode next =
-              PartChanges.read(
-                  part.parameters().isEmpty() ? "{}" : part.parameters(), ObjectNode.class);
-          value.forEach(next.putArray(field)::add);
-          return part.updating(part.operation(), next.toString(), part.inputs());
-        });
+    states.replaceAll((_, part) -> {
+      if (!kinds.contains(part.kind()) || !part.exists() || part.adopted()) {
+        return part;
+      }
+      ObjectNode next =
+          PartChanges.read(
+              part.parameters().isEmpty() ? "{}" : part.parameters(), ObjectNode.class);
+      value.forEach(next.putArray(field)::add);
+      return part.updating(part.operation(), next.toString(), part.inputs());
+    });
     return with(states);
   }
 

@@ -36,8 +36,7 @@ public record RevisedRemovals(Parts parts, List<Effect> effects) {
 
   private static boolean isRetried(PartState part, Collection<OperationState> operations) {
     return operations.stream()
-        .anyMatch(
-            one ->
-                one.id().equals(part.operation()) && one.phase() == OperationState.Phase.RETRYING);
+        .anyMatch(one ->
+            one.id().equals(part.operation()) && one.phase() == OperationState.Phase.RETRYING);
   }
 }

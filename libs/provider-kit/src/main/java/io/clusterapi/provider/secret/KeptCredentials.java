@@ -93,10 +93,8 @@ public final class KeptCredentials {
   public <V extends Kept> Uni<V> current(
       Account account, Class<V> type, Function<Optional<V>, Uni<V>> read) {
     return Uni.createFrom()
-        .<Kept>deferred(
-            () ->
-                reading(
-                    account, former -> read.apply(former.map(type::cast)).map(Kept.class::cast)))
+        .<Kept>deferred(() ->
+            reading(account, former -> read.apply(former.map(type::cast)).map(Kept.class::cast)))
         .map(type::cast);
   }
 
@@ -108,15 +106,14 @@ public final class KeptCredentials {
   /** The accounts whose credentials a change may have altered, or mended. */
   public synchronized Set<Account> affectedBy(String changed) {
     Set<Account> affected = new HashSet<>();
-    readings.forEach(
-        (account, reading) -> {
-          String name = account.identity().substring(account.identity().indexOf('/') + 1);
-          if (changed.equals(reading.source)
-              || changed.equals(CredentialChanges.identity(name))
-              || (reading.failed && CredentialChanges.concerns(changed, reading.source))) {
-            affected.add(account);
-          }
-        });
+    readings.forEach((account, reading) -> {
+      String name = account.identity().substring(account.identity().indexOf('/') + 1);
+      if (changed.equals(reading.source)
+          || changed.equals(CredentialChanges.identity(name))
+          || (reading.failed && CredentialChanges.concerns(changed, reading.source))) {
+        affected.add(account);
+      }
+    });
     return affected;
   }
 

@@ -80,31 +80,28 @@ public abstract class SecretDriver implements PartDriver {
     return classified(
         secrets
             .secret(attempt.owner().namespace(), name)
-            .flatMap(
-                found -> {
-                  if (found.isPresent() && !isOwn(found.get(), attempt.owner())) {
-                    throw OperationFailure.throttled(
-                        "SecretExists",
-                        "Secret %s exists and does not belong to %s %s: delete it, or choose another name"
-                            .formatted(name, attempt.owner().kind(), attempt.owner().name()),
-                        Duration.ofSeconds(10));
-                  }
-                  return generate(attempt)
-                      .flatMap(
-                          contents ->
-                              secrets
-                                  .write(build(attempt, name, found, keepEdits(found, contents)))
-                                  .map(
-                                      written -> {
-                                        if (!written) {
-                                          throw OperationFailure.transientProblem(
-                                              "Conflict",
-                                              "Secret " + name + " was modified concurrently",
-                                              null);
-                                        }
-                                        return PartOutcome.ready(name, contents.attributes());
-                                      }));
-                }));
+            .flatMap(found -> {
+              if (found.isPresent() && !isOwn(found.get(), attempt.owner())) {
+                throw OperationFailure.throttled(
+                    "SecretExists",
+                    "Secret %s exists and does not belong to %s %s: delete it, or choose another name"
+                        .formatted(name, attempt.owner().kind(), attempt.owner().name()),
+                    Duration.ofSeconds(10));
+              }
+              return generate(attempt)
+                  .flatMap(contents ->
+                      secrets
+                          .write(build(attempt, name, found, keepEdits(found, contents)))
+                          .map(written -> {
+                            if (!written) {
+                              throw OperationFailure.transientProblem(
+                                  "Conflict",
+                                  "Secret " + name + " was modified concurrently",
+                                  null);
+                            }
+                            return PartOutcome.ready(name, contents.attributes());
+                          }));
+            }));
   }
 
   @Override
@@ -113,11 +110,10 @@ public abstract class SecretDriver implements PartDriver {
     return classified(
         secrets
             .secret(namespace, name)
-            .flatMap(
-                found ->
-                    found.filter(secret -> isOwn(secret, attempt.owner())).isPresent()
-                        ? secrets.delete(namespace, name)
-                        : Uni.createFrom().voidItem())
+            .flatMap(found ->
+                found.filter(secret -> isOwn(secret, attempt.owner())).isPresent()
+                    ? secrets.delete(namespace, name)
+                    : Uni.createFrom().voidItem())
             .replaceWith(PartOutcome.gone()));
   }
 
@@ -155,10 +151,9 @@ public abstract class SecretDriver implements PartDriver {
 
   private static <T> Uni<T> classified(Uni<T> call) {
     return call.onFailure(ServiceClient.Failure.class)
-        .transform(
-            failure ->
-                OperationFailure.throttled(
-                    "SecretUnavailable", failure.getMessage(), Duration.ofSeconds(1)));
+        .transform(failure ->
+            OperationFailure.throttled(
+                "SecretUnavailable", failure.getMessage(), Duration.ofSeconds(1)));
   }
 
   @Override

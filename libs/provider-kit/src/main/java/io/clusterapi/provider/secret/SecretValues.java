@@ -75,13 +75,12 @@ public final class SecretValues {
         .secret(namespace, name)
         .map(found -> values(found, namespace, name, List.of(wanted)))
         .onFailure(ServiceClient.Failure.class)
-        .transform(
-            failure ->
-                OperationFailure.throttled(
-                    unavailable,
-                    "The %s in Secret %s/%s could not be fetched: %s"
-                        .formatted(what, namespace, name, failure.getMessage()),
-                    Duration.ofSeconds(1)));
+        .transform(failure ->
+            OperationFailure.throttled(
+                unavailable,
+                "The %s in Secret %s/%s could not be fetched: %s"
+                    .formatted(what, namespace, name, failure.getMessage()),
+                Duration.ofSeconds(1)));
   }
 
   private Values values(

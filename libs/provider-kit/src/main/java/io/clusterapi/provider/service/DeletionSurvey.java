@@ -115,13 +115,12 @@ public final class DeletionSurvey {
         .ignoreAsUni()
         .ifNoItem()
         .after(TIME_LIMIT)
-        .recoverWithUni(
-            () -> {
-              gaps.add(
-                  "The cloud resources could not all be listed within %d s."
-                      .formatted(TIME_LIMIT.toSeconds()));
-              return Uni.createFrom().voidItem();
-            })
+        .recoverWithUni(() -> {
+          gaps.add(
+              "The cloud resources could not all be listed within %d s."
+                  .formatted(TIME_LIMIT.toSeconds()));
+          return Uni.createFrom().voidItem();
+        })
         .map(_ -> assemble(Map.copyOf(answers)));
   }
 
@@ -198,10 +197,9 @@ public final class DeletionSurvey {
     for (PendingRemoval removal : removals) {
       removal
           .instances()
-          .forEach(
-              id ->
-                  destroyed.putIfAbsent(
-                      key(id), entry(removal, new CloudResource("instance", id, ""))));
+          .forEach(id ->
+              destroyed.putIfAbsent(
+                  key(id), entry(removal, new CloudResource("instance", id, ""))));
       for (PartState part : removal.kept()) {
         if (part.id() != null && !part.adopted()) {
           remaining.put(
@@ -230,11 +228,10 @@ public final class DeletionSurvey {
         known.getOrDefault(key(item), Collateral.NONE).keptBy().stream()
             .filter(content -> !destroyed.containsKey(key(content)))
             .findFirst()
-            .ifPresent(
-                content -> {
-                  destroyed.remove(key(item.id()));
-                  remaining.put(key(item.id()), item.entry("it contains " + content));
-                });
+            .ifPresent(content -> {
+              destroyed.remove(key(item.id()));
+              remaining.put(key(item.id()), item.entry("it contains " + content));
+            });
       }
     }
   }

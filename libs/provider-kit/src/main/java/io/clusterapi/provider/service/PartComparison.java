@@ -138,14 +138,13 @@ final class PartComparison {
           parts.subList(from, Math.min(parts.size(), from + driver.batch()));
       Map<String, Sighting> seen = new HashMap<>();
       Inheritance.await(driver.observe(account, batch)).forEach(one -> seen.put(one.id(), one));
-      batch.forEach(
-          part ->
-              judge(
-                      ownerNames.get(part.ownerUid()),
-                      part,
-                      seen.get(part.id()),
-                      driver.incidentalAttributes())
-                  .ifPresent(differences::add));
+      batch.forEach(part ->
+          judge(
+                  ownerNames.get(part.ownerUid()),
+                  part,
+                  seen.get(part.id()),
+                  driver.incidentalAttributes())
+              .ifPresent(differences::add));
     }
   }
 
@@ -179,11 +178,8 @@ final class PartComparison {
           "was %s and is %s".formatted(part.phase(), seen.presence()).toLowerCase(Locale.ROOT));
     }
     return seen.attributes().entrySet().stream()
-        .filter(
-            now ->
-                !part.attributes()
-                    .getOrDefault(now.getKey(), now.getValue())
-                    .equals(now.getValue()))
+        .filter(now ->
+            !part.attributes().getOrDefault(now.getKey(), now.getValue()).equals(now.getValue()))
         .map(Map.Entry::getKey)
         .filter(name -> !incidental.contains(name))
         .sorted()

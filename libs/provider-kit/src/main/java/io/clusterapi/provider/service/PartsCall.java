@@ -47,9 +47,8 @@ class PartsCall implements InternalCall {
         new ClusterKey(request.path("namespace").asText(), request.path("cluster").asText());
     return snapshots
         .read(key)
-        .flatMap(
-            stored ->
-                new DeletionSurvey(service.controllers(), drivers.all(), guard, key, stored).run())
+        .flatMap(stored ->
+            new DeletionSurvey(service.controllers(), drivers.all(), guard, key, stored).run())
         .map(preview -> Mapper.json().valueToTree(preview));
   }
 }

@@ -47,10 +47,9 @@ public final class ProviderSurveyor implements Surveyor {
     return snapshot
         .memory(upstreamObject.object(), Parts.class)
         .map(PartSurvey::describe)
-        .orElseGet(
-            () ->
-                new PartSurvey(drivers.all(), drivers.inheritance(), upstreamObject, snapshot.now())
-                    .run());
+        .orElseGet(() ->
+            new PartSurvey(drivers.all(), drivers.inheritance(), upstreamObject, snapshot.now())
+                .run());
   }
 
   @Override
@@ -68,10 +67,9 @@ public final class ProviderSurveyor implements Surveyor {
     return drivers
         .verifier(service)
         .findMismatch(snapshot, account)
-        .filter(
-            _ ->
-                drivers.hostInventory().list(account).stream()
-                    .noneMatch(host -> host.cluster().name().equals(snapshot.cluster())));
+        .filter(_ ->
+            drivers.hostInventory().list(account).stream()
+                .noneMatch(host -> host.cluster().name().equals(snapshot.cluster())));
   }
 
   @Override

@@ -31,7 +31,8 @@ class BootLogTest {
             kubeadm's phase preflight failed. Last lines:
               [preflight] Running pre-flight checks
               error execution phase preflight: [preflight] Some fatal errors occurred:
-              [ERROR NumCPU]: the number of available CPUs 1 is less than the required 2""");
+              [ERROR NumCPU]: the number of available CPUs 1 is less than the required 2\
+            """);
   }
 
   @ParameterizedTest

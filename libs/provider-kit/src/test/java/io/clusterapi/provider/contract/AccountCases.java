@@ -154,11 +154,10 @@ public final class AccountCases {
 
   private void replaceAWorker() {
     long hosts = run.surroundings().judge().hosts();
-    nothingChanges(
-        () -> {
-          run.provision("w-1", false, "");
-          run.deprovision("w-0");
-        });
+    nothingChanges(() -> {
+      run.provision("w-1", false, "");
+      run.deprovision("w-0");
+    });
     heal();
     run.until(
         "the worker is replaced", () -> run.provisioned("w-1") && !run.machines().contains("w-0"));
@@ -203,12 +202,11 @@ public final class AccountCases {
 
   private List<HasMetadata> owners() {
     return run.snapshot().list(HasMetadata.class).stream()
-        .filter(
-            owner ->
-                run.snapshot()
-                    .memory(owner, JsonNode.class)
-                    .filter(memory -> memory.has("parts"))
-                    .isPresent())
+        .filter(owner ->
+            run.snapshot()
+                .memory(owner, JsonNode.class)
+                .filter(memory -> memory.has("parts"))
+                .isPresent())
         .toList();
   }
 

@@ -89,10 +89,9 @@ public abstract class BootFailureContract extends OnSimulator<ProviderFixture> {
         .put(ProviderCluster.KEY.namespace(), "w-0", Map.of("value", FAILING));
     run.until("the host runs", () -> run.provisioned("w-0"));
     await()
-        .until(
-            () ->
-                cloud.simulator().machines().all().stream()
-                    .anyMatch(host -> cloud.simulator().machines().bootFailed(host.id())));
+        .until(() ->
+            cloud.simulator().machines().all().stream()
+                .anyMatch(host -> cloud.simulator().machines().bootFailed(host.id())));
     return run;
   }
 

@@ -146,11 +146,10 @@ final class BrokenDrivers {
       public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
         return super.observe(account, parts)
             .onFailure()
-            .recoverWithItem(
-                () ->
-                    parts.stream()
-                        .map(part -> Sighting.of(part.id(), Presence.GONE, Map.of()))
-                        .toList());
+            .recoverWithItem(() ->
+                parts.stream()
+                    .map(part -> Sighting.of(part.id(), Presence.GONE, Map.of()))
+                    .toList());
       }
     };
   }
@@ -200,9 +199,8 @@ final class BrokenDrivers {
             .onFailure()
             .invoke(() -> failed.add(part))
             .onFailure()
-            .transform(
-                failure ->
-                    OperationFailure.terminal("GivesUp", String.valueOf(failure.getMessage())));
+            .transform(failure ->
+                OperationFailure.terminal("GivesUp", String.valueOf(failure.getMessage())));
       }
     };
   }
@@ -227,10 +225,9 @@ final class BrokenDrivers {
 
       private <R> Uni<R> atOnce(Uni<R> act) {
         return act.onFailure(failure -> CloudException.is(failure, Category.THROTTLED))
-            .transform(
-                failure ->
-                    OperationFailure.throttled(
-                        "Throttled", failure.getMessage(), Duration.ofMillis(1)));
+            .transform(failure ->
+                OperationFailure.throttled(
+                    "Throttled", failure.getMessage(), Duration.ofMillis(1)));
       }
     };
   }

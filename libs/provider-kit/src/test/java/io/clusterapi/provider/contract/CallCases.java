@@ -86,10 +86,9 @@ final class CallCases {
           .allMatch(line -> line.matches(".+: (status \\d{3}|no response.*), \\d+ ms.*"))
           .anyMatch(line -> line.contains("status 5"))
           .anyMatch(line -> line.contains("no response"))
-          .anyMatch(
-              line ->
-                  line.contains("status 200")
-                      && line.contains(fixture.requestId().map(name -> name + "=").orElse("")));
+          .anyMatch(line ->
+              line.contains("status 200")
+                  && line.contains(fixture.requestId().map(name -> name + "=").orElse("")));
       Pattern secret =
           Pattern.compile(
               "(?i)bearer |signature=|sig=|oauth_|soap_session|canonical request|kubeadm init"

@@ -62,10 +62,9 @@ public abstract class ChangesContract {
   @TestFactory
   Stream<DynamicTest> eachAcceptedEditHasItsEffect() {
     return clusters.stream()
-        .flatMap(
-            cluster ->
-                cluster.sample(ChangesContract::describesResources).stream()
-                    .map(kind -> DynamicTest.dynamicTest(kind.kind(), () -> check(cluster, kind))));
+        .flatMap(cluster ->
+            cluster.sample(ChangesContract::describesResources).stream()
+                .map(kind -> DynamicTest.dynamicTest(kind.kind(), () -> check(cluster, kind))));
   }
 
   /** Drivers read an identity at each call. Addresses and zones have no resources of their own. */

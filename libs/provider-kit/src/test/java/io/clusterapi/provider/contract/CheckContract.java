@@ -194,12 +194,11 @@ public abstract class CheckContract<F extends ProviderFixture> extends OnSimulat
     Set<String> granted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     ProviderCatalog.of(fixture.service().owner())
         .flatMap(ProviderDescriptor::policy)
-        .ifPresent(
-            policy -> {
-              List<String> features = new ArrayList<>(policy.featuresOf(request.objects()));
-              policy.features().stream().filter(CheckRules.FEATURE::equals).forEach(features::add);
-              granted.addAll(ProviderPolicy.actions(policy.rights(features)));
-            });
+        .ifPresent(policy -> {
+          List<String> features = new ArrayList<>(policy.featuresOf(request.objects()));
+          policy.features().stream().filter(CheckRules.FEATURE::equals).forEach(features::add);
+          granted.addAll(ProviderPolicy.actions(policy.rights(features)));
+        });
     withheld.forEach(granted::remove);
     return new Strictness() {
       @Override
@@ -244,23 +243,21 @@ public abstract class CheckContract<F extends ProviderFixture> extends OnSimulat
   protected static void assertFailed(List<Finding> findings, String place, String words) {
     assertThat(findings)
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.result()).isEqualTo(Result.FAILED);
-              assertThat(finding.kind() + " " + finding.field()).isEqualTo(place);
-              assertThat(finding.found()).contains(words);
-              assertThat(finding.remedy()).isNotBlank();
-            });
+        .satisfies(finding -> {
+          assertThat(finding.result()).isEqualTo(Result.FAILED);
+          assertThat(finding.kind() + " " + finding.field()).isEqualTo(place);
+          assertThat(finding.found()).contains(words);
+          assertThat(finding.remedy()).isNotBlank();
+        });
   }
 
   protected static void assertUnknown(List<Finding> findings, String subject, String... words) {
     assertThat(findings)
         .isNotEmpty()
-        .allSatisfy(
-            finding -> {
-              assertThat(finding.result()).isEqualTo(Result.UNKNOWN);
-              assertThat(finding.subject()).isEqualTo(subject);
-              assertThat(finding.found() + " " + finding.remedy()).contains(words);
-            });
+        .allSatisfy(finding -> {
+          assertThat(finding.result()).isEqualTo(Result.UNKNOWN);
+          assertThat(finding.subject()).isEqualTo(subject);
+          assertThat(finding.found() + " " + finding.remedy()).contains(words);
+        });
   }
 }

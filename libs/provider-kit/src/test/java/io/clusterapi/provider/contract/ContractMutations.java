@@ -68,11 +68,10 @@ public abstract class ContractMutations {
   @TestFactory
   List<DynamicTest> aFamilyNotices() {
     return lacks().stream()
-        .map(
-            lack ->
-                DynamicTest.dynamicTest(
-                    "%s: a provider that %s".formatted(lack.family().title(), lack.broken().lack()),
-                    () -> notices(lack.family(), lack.broken())))
+        .map(lack ->
+            DynamicTest.dynamicTest(
+                "%s: a provider that %s".formatted(lack.family().title(), lack.broken().lack()),
+                () -> notices(lack.family(), lack.broken())))
         .toList();
   }
 

@@ -137,11 +137,10 @@ final class DeclarationCases {
     run.during(A_WHILE);
     assertThat(complaints(run, "w-0"))
         .singleElement()
-        .satisfies(
-            warning -> {
-              assertThat(warning.getReason()).isEqualTo(HostPlacement.REASON);
-              assertThat(warning.getMessage()).contains("is " + domains.get(1));
-            });
+        .satisfies(warning -> {
+          assertThat(warning.getReason()).isEqualTo(HostPlacement.REASON);
+          assertThat(warning.getMessage()).contains("is " + domains.get(1));
+        });
     assertThat(complaints(run, "w-1")).isEmpty();
     assertThat(hostIds(run)).containsExactlyInAnyOrderElementsOf(hosts);
 

@@ -77,12 +77,11 @@ final class DeclaredFields {
 
   private Set<String> those(Predicate<Field> wanted) {
     Set<String> paths = new TreeSet<>();
-    fields.forEach(
-        (path, field) -> {
-          if (wanted.test(field)) {
-            paths.add(path);
-          }
-        });
+    fields.forEach((path, field) -> {
+      if (wanted.test(field)) {
+        paths.add(path);
+      }
+    });
     return paths;
   }
 

@@ -37,8 +37,7 @@ public enum Family {
       REMOVES_NOTHING,
       KEEPS_NO_FINALIZER),
   RESTARTS("restarts at every step", (_, lives) -> lives.restarts(), FORGETS_ITS_PARTS),
-  FAILURE_DOMAINS(
-      "failure domains", (_, lives) -> lives.failureDomains(), IGNORES_FAILURE_DOMAINS),
+  FAILURE_DOMAINS("failure domains", (_, lives) -> lives.failureDomains(), IGNORES_FAILURE_DOMAINS),
   LOST_PARTS("deleted behind its back", (_, lives) -> lives.lostParts(), SEES_NOTHING),
   FOREIGN(
       "others of the same name are not touched",
@@ -58,10 +57,7 @@ public enum Family {
       TRUSTS_SILENCE,
       GIVES_UP),
   KILLED(
-      "killed during a call",
-      (cases, _) -> cases.killed(),
-      FINDS_NOTHING,
-      FORGETS_WHAT_IT_BEGAN),
+      "killed during a call", (cases, _) -> cases.killed(), FINDS_NOTHING, FORGETS_WHAT_IT_BEGAN),
   KILLED_AND_STALE_READS(
       "killed during a call, with stale reads",
       (cases, _) -> cases.killedWithStaleReads(),
@@ -71,9 +67,7 @@ public enum Family {
   THROTTLED("throttling that lasts", (cases, _) -> cases.throttled(), IGNORES_THROTTLING),
   STALE_READS("stale reads", (cases, _) -> cases.staleReads(), BELIEVES_ABSENCE),
   STALE_READS_WHEN_READY(
-      "stale reads of what is ready",
-      (cases, _) -> cases.staleReadsWhenReady(),
-      BELIEVES_ABSENCE),
+      "stale reads of what is ready", (cases, _) -> cases.staleReadsWhenReady(), BELIEVES_ABSENCE),
   DELETED_WHILE_UNANSWERED(
       "deleted while a call is unanswered",
       (cases, _) -> cases.deletedWhileUnanswered(),
@@ -84,9 +78,7 @@ public enum Family {
       (cases, _) -> cases.killedAndDeleted(),
       ACTS_BEFORE_COMMIT),
   DELETED_WHILE_REFUSED(
-      "deleted while it cannot be made",
-      (cases, _) -> cases.deletedWhileRefused(),
-      DELETES_LAST),
+      "deleted while it cannot be made", (cases, _) -> cases.deletedWhileRefused(), DELETES_LAST),
   DELETED_AT_EACH_STEP(
       "deleted at each step",
       (cases, _) -> cases.deletedAtEachStep(),

@@ -125,14 +125,13 @@ public abstract class FieldsContract {
   Stream<DynamicTest> refusesInTheWordsOfTheGuide() {
     return lines.stream()
         .filter(FieldsPage.Line::refused)
-        .map(
-            line ->
-                DynamicTest.dynamicTest(
-                    line.path() + " " + line.value(),
-                    () ->
-                        assertThat(refused(line))
-                            .as("%s with %s %s", provider, line.path(), line.value())
-                            .hasValue(line.text())));
+        .map(line ->
+            DynamicTest.dynamicTest(
+                line.path() + " " + line.value(),
+                () ->
+                    assertThat(refused(line))
+                        .as("%s with %s %s", provider, line.path(), line.value())
+                        .hasValue(line.text())));
   }
 
   @Test

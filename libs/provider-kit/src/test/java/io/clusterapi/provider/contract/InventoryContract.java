@@ -102,10 +102,8 @@ public abstract class InventoryContract<F extends ProviderFixture> extends OnSim
     CloudAccount account =
         run.survey(surveyor -> surveyor.compare(run.snapshot(), false)).accounts().getFirst();
     List<Marked> listed =
-        run.survey(
-            _ ->
-                inventory(run.surroundings())
-                    .list(new Account(account.scope(), account.identity())));
+        run.survey(_ ->
+            inventory(run.surroundings()).list(new Account(account.scope(), account.identity())));
     List<YoungerHost> hosts = names.stream().map(name -> describe(run, name, listed)).toList();
     run.snapshot().restore(backup);
     adopter = new ProviderAdopter(run.snapshot().service, fixture.drivers(run.surroundings()));
@@ -116,9 +114,8 @@ public abstract class InventoryContract<F extends ProviderFixture> extends OnSim
     String providerId = run.machine(name).getProviderId();
     Marked marked =
         listed.stream()
-            .filter(
-                one ->
-                    one.host() != null && CloudSearch.names(providerId, one.host().providerIdEnd()))
+            .filter(one ->
+                one.host() != null && CloudSearch.names(providerId, one.host().providerIdEnd()))
             .findFirst()
             .orElseThrow();
     assertThat(marked.host().machine()).isEqualTo(name);

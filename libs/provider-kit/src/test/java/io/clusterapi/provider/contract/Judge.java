@@ -54,10 +54,9 @@ public final class Judge {
       fixture
           .mark(entry)
           .filter(mark -> !marks.add(mark))
-          .ifPresent(
-              mark -> {
-                throw new AssertionError("there twice: " + mark + ": " + left());
-              });
+          .ifPresent(mark -> {
+            throw new AssertionError("there twice: " + mark + ": " + left());
+          });
     }
     Set<String> live = new HashSet<>();
     ledger.live().forEach(entry -> live.add(key(entry)));

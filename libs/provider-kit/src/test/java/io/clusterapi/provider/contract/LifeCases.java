@@ -45,11 +45,10 @@ final class LifeCases {
 
   List<DynamicTest> failureDomains() {
     return fixture.overFailureDomains().stream()
-        .map(
-            _ ->
-                DynamicTest.dynamicTest(
-                    "machines run in the failure domains they were asked for",
-                    () -> spreads(cases.run(fixture.overFailureDomains().orElseThrow()))))
+        .map(_ ->
+            DynamicTest.dynamicTest(
+                "machines run in the failure domains they were asked for",
+                () -> spreads(cases.run(fixture.overFailureDomains().orElseThrow()))))
         .toList();
   }
 
@@ -136,10 +135,9 @@ final class LifeCases {
     // A process that ends before its first observation learns nothing, so it observes before it is
     // killed.
     for (int i = 0; i < 300 && !reached.getAsBoolean(); i++) {
-      run.killWhen(
-          () ->
-              run.snapshot().operations().values().stream()
-                  .anyMatch(one -> one.inFlight() && killed.add(one.id())));
+      run.killWhen(() ->
+          run.snapshot().operations().values().stream()
+              .anyMatch(one -> one.inFlight() && killed.add(one.id())));
       run.tries(1);
       run.look();
       run.look();

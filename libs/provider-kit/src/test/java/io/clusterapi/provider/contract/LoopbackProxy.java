@@ -50,14 +50,13 @@ public final class LoopbackProxy implements AutoCloseable {
 
   private void accept(NetSocket client) {
     Buffer read = Buffer.buffer();
-    client.handler(
-        part -> {
-          read.appendBuffer(part);
-          if (read.toString().contains(END_OF_HEAD)) {
-            client.pause();
-            forward(client, read);
-          }
-        });
+    client.handler(part -> {
+      read.appendBuffer(part);
+      if (read.toString().contains(END_OF_HEAD)) {
+        client.pause();
+        forward(client, read);
+      }
+    });
   }
 
   private void forward(NetSocket client, Buffer read) {
@@ -67,16 +66,15 @@ public final class LoopbackProxy implements AutoCloseable {
         .createNetClient()
         .connect(target, "127.0.0.1")
         .onFailure(_ -> client.close())
-        .onSuccess(
-            cloud -> {
-              if (head.startsWith("CONNECT ")) {
-                client.write("HTTP/1.1 200 Connection established" + END_OF_HEAD);
-              } else {
-                cloud.write(read);
-              }
-              client.pipeTo(cloud);
-              cloud.pipeTo(client);
-            });
+        .onSuccess(cloud -> {
+          if (head.startsWith("CONNECT ")) {
+            client.write("HTTP/1.1 200 Connection established" + END_OF_HEAD);
+          } else {
+            cloud.write(read);
+          }
+          client.pipeTo(cloud);
+          cloud.pipeTo(client);
+        });
   }
 
   @Override

@@ -30,12 +30,11 @@ public abstract class ManagedPoolFaultsContract<F extends PoolFixture & ManagedF
 
   @Test
   void eachCallOfEachStageMayEndInAKill() {
-    strike(
-        (run, call) -> {
-          Trouble trouble = Trouble.in(run).once(call, Fault.Kind.FAIL_AFTER);
-          run.killWhen(trouble::struck);
-          return trouble;
-        });
+    strike((run, call) -> {
+      Trouble trouble = Trouble.in(run).once(call, Fault.Kind.FAIL_AFTER);
+      run.killWhen(trouble::struck);
+      return trouble;
+    });
   }
 
   private void strike(BiFunction<ProviderRun, String, Trouble> fault) {

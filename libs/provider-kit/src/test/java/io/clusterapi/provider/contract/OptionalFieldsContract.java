@@ -60,10 +60,9 @@ public abstract class OptionalFieldsContract {
     this.guide = FieldsPage.of(model.substring(model.lastIndexOf('.') + 1));
     this.kinds =
         Kinds.all().stream()
-            .filter(
-                kind ->
-                    kind.type().getPackageName().equals(model)
-                        || declared.stream().anyMatch(kind.type()::isInstance))
+            .filter(kind ->
+                kind.type().getPackageName().equals(model)
+                    || declared.stream().anyMatch(kind.type()::isInstance))
             .toList();
   }
 
@@ -140,24 +139,22 @@ public abstract class OptionalFieldsContract {
     String declared = path.replace("Template spec.template.", " ");
     return guide.stream()
         .filter(FieldsPage.Line::refused)
-        .anyMatch(
-            line ->
-                Stream.of(declared, listedAs(declared))
-                    .anyMatch(one -> (one + ".").startsWith(line.path().replace("[]", "") + ".")));
+        .anyMatch(line ->
+            Stream.of(declared, listedAs(declared))
+                .anyMatch(one -> (one + ".").startsWith(line.path().replace("[]", "") + ".")));
   }
 
   /** A value for a template also applies to the objects made from it. */
   Map<String, String> values(Kind kind) {
     Map<String, String> values = new HashMap<>();
     values()
-        .forEach(
-            (path, json) -> {
-              for (String one : List.of(path.replace("Template spec.template.", " "), path)) {
-                if (of(kind, one)) {
-                  values.put(one.substring(kind.kind().length() + 1), json);
-                }
-              }
-            });
+        .forEach((path, json) -> {
+          for (String one : List.of(path.replace("Template spec.template.", " "), path)) {
+            if (of(kind, one)) {
+              values.put(one.substring(kind.kind().length() + 1), json);
+            }
+          }
+        });
     return values;
   }
 

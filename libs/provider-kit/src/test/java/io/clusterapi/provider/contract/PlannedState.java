@@ -74,11 +74,10 @@ record PlannedState(Map<String, Part> parts, Set<String> reports) {
   /** Each differing value as {@code kind path}, and each part that one state lacks as its kind. */
   Set<String> differences(PlannedState other) {
     Set<String> found = new TreeSet<>();
-    parts.forEach(
-        (key, part) -> {
-          Part same = other.parts.get(key);
-          found.addAll(same == null ? Set.of(part.kind) : changed(part, same));
-        });
+    parts.forEach((key, part) -> {
+      Part same = other.parts.get(key);
+      found.addAll(same == null ? Set.of(part.kind) : changed(part, same));
+    });
     other.parts.entrySet().stream()
         .filter(part -> !parts.containsKey(part.getKey()))
         .forEach(part -> found.add(part.getValue().kind));
@@ -90,15 +89,12 @@ record PlannedState(Map<String, Part> parts, Set<String> reports) {
    */
   Set<String> updates(PlannedState next, String ownerKind) {
     Set<String> found = new TreeSet<>();
-    parts.forEach(
-        (key, part) -> {
-          Part same = next.parts.get(key);
-          if (key.startsWith(ownerKind + "/")
-              && same != null
-              && same.incarnation == part.incarnation) {
-            found.addAll(changed(part, same));
-          }
-        });
+    parts.forEach((key, part) -> {
+      Part same = next.parts.get(key);
+      if (key.startsWith(ownerKind + "/") && same != null && same.incarnation == part.incarnation) {
+        found.addAll(changed(part, same));
+      }
+    });
     return found;
   }
 

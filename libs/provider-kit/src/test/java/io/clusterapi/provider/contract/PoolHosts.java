@@ -31,15 +31,14 @@ final class PoolHosts implements Hosts {
     Meta meta = Declaring.meta("MachinePool", object.getMetadata().getName());
     meta.setCluster(run.snapshot().cluster());
     PoolRun pool = new PoolRun(run, object);
-    pool.change(
-        request ->
-            request
-                .setMeta(meta)
-                .setCapacity(1)
-                .setLaunch(
-                    PoolLaunch.newBuilder(PoolRun.launch("", ""))
-                        .setVersion(fixture.version())
-                        .build()));
+    pool.change(request ->
+        request
+            .setMeta(meta)
+            .setCapacity(1)
+            .setLaunch(
+                PoolLaunch.newBuilder(PoolRun.launch("", ""))
+                    .setVersion(fixture.version())
+                    .build()));
     run.snapshot()
         .publish(
             MachinePoolDesired.newBuilder()
@@ -52,8 +51,7 @@ final class PoolHosts implements Hosts {
 
   @Override
   public void provision(String name, boolean controlPlane, String failureDomain) {
-    machines.computeIfAbsent(
-        name, _ -> start(fixture.declarePool(run.snapshot().cluster(), name)));
+    machines.computeIfAbsent(name, _ -> start(fixture.declarePool(run.snapshot().cluster(), name)));
   }
 
   @Override

@@ -81,9 +81,8 @@ public final class PoolRun {
   }
 
   public void requestVersion(String version) {
-    change(
-        next ->
-            next.setLaunch(PoolLaunch.newBuilder(next.getLaunch()).setVersion(version).build()));
+    change(next ->
+        next.setLaunch(PoolLaunch.newBuilder(next.getLaunch()).setVersion(version).build()));
   }
 
   public void untilVersion(String version) {
@@ -157,11 +156,10 @@ public final class PoolRun {
   /** How many hosts the cloud has started since the pool was declared. */
   public long started() {
     return run.surroundings().simulator().ledger().all().stream()
-        .filter(
-            entry ->
-                entry.tick() > firstTick
-                    && entry.action().equals(LedgerEntry.CREATE)
-                    && run.fixture().host(entry))
+        .filter(entry ->
+            entry.tick() > firstTick
+                && entry.action().equals(LedgerEntry.CREATE)
+                && run.fixture().host(entry))
         .count();
   }
 

@@ -164,10 +164,9 @@ public abstract class ProviderContract {
   private List<DynamicTest> withAccounts(Map<String, Consumer<AccountCases>> stories) {
     return stories.entrySet().stream()
         .filter(story -> Samples.hasTurn(story.getKey(), turns))
-        .map(
-            story ->
-                DynamicTest.dynamicTest(
-                    story.getKey(), () -> AccountCases.play(fixture, story.getValue())))
+        .map(story ->
+            DynamicTest.dynamicTest(
+                story.getKey(), () -> AccountCases.play(fixture, story.getValue())))
         .toList();
   }
 
@@ -175,17 +174,16 @@ public abstract class ProviderContract {
   private List<DynamicTest> forEachLogin(Consumer<LoginCases> act) {
     return fixture.logins().stream()
         .filter(_ -> turns == 1)
-        .map(
-            login ->
-                DynamicTest.dynamicTest(
-                    login.name(),
-                    () -> {
-                      try (SimulatedCloud cloud = new SimulatedCloud(fixture)) {
-                        act.accept(new LoginCases(fixture, login, cloud));
-                      } finally {
-                        login.write().accept(login.right());
-                      }
-                    }))
+        .map(login ->
+            DynamicTest.dynamicTest(
+                login.name(),
+                () -> {
+                  try (SimulatedCloud cloud = new SimulatedCloud(fixture)) {
+                    act.accept(new LoginCases(fixture, login, cloud));
+                  } finally {
+                    login.write().accept(login.right());
+                  }
+                }))
         .toList();
   }
 
@@ -302,11 +300,10 @@ public abstract class ProviderContract {
   private List<DynamicContainer> families(UnaryOperator<Stream<DynamicTest>> choice) {
     return Arrays.stream(Family.values())
         .filter(family -> Samples.hasTurn(family.name(), turns))
-        .map(
-            family ->
-                DynamicContainer.dynamicContainer(
-                    family.title(),
-                    choice.apply(Samples.inTurn(family.all(cases, lives), SAMPLE).stream())))
+        .map(family ->
+            DynamicContainer.dynamicContainer(
+                family.title(),
+                choice.apply(Samples.inTurn(family.all(cases, lives), SAMPLE).stream())))
         .toList();
   }
 }

@@ -95,9 +95,8 @@ final class ProviderProcess {
                 usual.steady(),
                 believes ? Duration.ZERO : usual.doubt()));
     // Observations answer on the calling thread, so that a run knows when they have ended.
-    observer.guardedBy(
-        (account, owners, read) ->
-            Uni.createFrom().item(guard.observe(account, owners, read).await().atMost(PATIENCE)));
+    observer.guardedBy((account, owners, read) ->
+        Uni.createFrom().item(guard.observe(account, owners, read).await().atMost(PATIENCE)));
   }
 
   /** Observes the parts that the cluster's watch requests name. */

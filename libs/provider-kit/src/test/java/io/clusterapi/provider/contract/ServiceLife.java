@@ -153,37 +153,30 @@ public final class ServiceLife {
         Mapper.toTree(RedeclarationCases.restored(Mapper.fromTree(stored.object(), type)));
     await()
         .ignoreExceptionsInstanceOf(ResourceStore.Conflict.class)
-        .until(
-            () -> {
-              StoredResource now = all(type).getFirst();
-              ObjectNode next = now.object().deepCopy();
-              ObjectNode metadata = next.withObjectProperty("metadata");
-              metadata.remove("finalizers");
-              metadata.withObjectProperty("annotations").put(Marks.PAUSED, "");
-              store
-                  .replace(now, next, BECAUSE)
-                  .chain(paused -> store.delete(paused, BECAUSE))
-                  .await()
-                  .atMost(PATIENCE);
-              return all(type).isEmpty();
-            });
+        .until(() -> {
+          StoredResource now = all(type).getFirst();
+          ObjectNode next = now.object().deepCopy();
+          ObjectNode metadata = next.withObjectProperty("metadata");
+          metadata.remove("finalizers");
+          metadata.withObjectProperty("annotations").put(Marks.PAUSED, "");
+          store
+              .replace(now, next, BECAUSE)
+              .chain(paused -> store.delete(paused, BECAUSE))
+              .await()
+              .atMost(PATIENCE);
+          return all(type).isEmpty();
+        });
     return backup;
   }
 
   /** Waits until the machine template reports this many CPUs. */
   public void awaitCapacity(String cpus) {
     await()
-        .until(
-            () ->
-                all(templateType).stream()
-                    .anyMatch(
-                        template ->
-                            template.name().equals("demo")
-                                && template
-                                    .object()
-                                    .at("/status/capacity/cpu")
-                                    .asText()
-                                    .equals(cpus)));
+        .until(() ->
+            all(templateType).stream()
+                .anyMatch(template ->
+                    template.name().equals("demo")
+                        && template.object().at("/status/capacity/cpu").asText().equals(cpus)));
   }
 
   public void machineGoes(String host) throws Exception {

@@ -31,12 +31,11 @@ public final class SimulatedCloud implements AutoCloseable {
   private final PretendCredentials credentials;
   private final ImpatientScheduler scheduler = new ImpatientScheduler();
   private final ExecutorService blocking =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "blocking");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "blocking");
+        thread.setDaemon(true);
+        return thread;
+      });
 
   // Mutiny registers its context manager on first use, and fails if two threads do that at once.
   static {

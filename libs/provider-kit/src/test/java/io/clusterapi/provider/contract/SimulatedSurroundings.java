@@ -93,11 +93,9 @@ public abstract class SimulatedSurroundings implements QuarkusTestResourceLifecy
     object.putObject("metadata").put("namespace", namespace).put("name", name);
     ObjectNode data = object.putObject("data");
     secret(namespace, name)
-        .forEach(
-            (key, value) ->
-                data.put(
-                    key,
-                    Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
+        .forEach((key, value) ->
+            data.put(
+                key, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
     return object.toString().getBytes(StandardCharsets.UTF_8);
   }
 

@@ -75,11 +75,10 @@ final class Trouble {
   Trouble rejectSecond(String call) {
     long seed =
         LongStream.iterate(0, next -> next + 1)
-            .filter(
-                candidate -> {
-                  Random draws = new Random(candidate);
-                  return draws.nextDouble() >= 0.5 && draws.nextDouble() < 0.5;
-                })
+            .filter(candidate -> {
+              Random draws = new Random(candidate);
+              return draws.nextDouble() >= 0.5 && draws.nextDouble() < 0.5;
+            })
             .findFirst()
             .orElseThrow();
     return rule(

@@ -238,11 +238,10 @@ final class PretendCloud {
       boolean existed = things.stream().anyMatch(t -> t.id.equals(watchRequest.id()) && t.gone);
       Sighting.Presence presence =
           thing
-              .map(
-                  found ->
-                      found.readyAt <= clock.millis()
-                          ? Sighting.Presence.READY
-                          : Sighting.Presence.PENDING)
+              .map(found ->
+                  found.readyAt <= clock.millis()
+                      ? Sighting.Presence.READY
+                      : Sighting.Presence.PENDING)
               .orElse(existed ? Sighting.Presence.GONE : Sighting.Presence.UNKNOWN);
       return Sighting.of(watchRequest.id(), presence, Map.of())
           .answering(watchRequest, clock.millis());

@@ -72,7 +72,8 @@ class RemovalTest {
   @Test
   void aTemporarilyHiddenHostIsDeletedWithItsOwner() {
     PartSpec disk = PartSpec.of("disk", "TOKEN", Map.of()).dependsOn("host").watched();
-    owner.desired = DesiredParts.all(List.of(owner.desired.parts().getFirst(), disk.irreplaceable()));
+    owner.desired =
+        DesiredParts.all(List.of(owner.desired.parts().getFirst(), disk.irreplaceable()));
     goOn(Duration.ofMinutes(11));
     cloud.hidden = true;
     goOn(Duration.ofSeconds(5));

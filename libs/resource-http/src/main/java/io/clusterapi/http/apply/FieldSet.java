@@ -31,18 +31,17 @@ public final class FieldSet {
     FieldSet set = new FieldSet();
     fields
         .properties()
-        .forEach(
-            entry -> {
-              if (entry.getKey().equals(".")) {
-                set.member = true;
-              } else if (STEP.matcher(entry.getKey()).lookingAt()) {
-                FieldSet child = fromJson(entry.getValue());
-                if (child.children.isEmpty()) {
-                  child.member = true;
-                }
-                set.branches().put(entry.getKey(), child);
-              }
-            });
+        .forEach(entry -> {
+          if (entry.getKey().equals(".")) {
+            set.member = true;
+          } else if (STEP.matcher(entry.getKey()).lookingAt()) {
+            FieldSet child = fromJson(entry.getValue());
+            if (child.children.isEmpty()) {
+              child.member = true;
+            }
+            set.branches().put(entry.getKey(), child);
+          }
+        });
     return set;
   }
 
@@ -126,14 +125,13 @@ public final class FieldSet {
   public FieldSet minus(FieldSet other) {
     FieldSet result = new FieldSet();
     result.member = member && !other.member;
-    children.forEach(
-        (step, child) -> {
-          FieldSet theirs = other.children.get(step);
-          FieldSet rest = theirs == null ? child.copy() : child.minus(theirs);
-          if (!rest.isEmpty()) {
-            result.branches().put(step, rest);
-          }
-        });
+    children.forEach((step, child) -> {
+      FieldSet theirs = other.children.get(step);
+      FieldSet rest = theirs == null ? child.copy() : child.minus(theirs);
+      if (!rest.isEmpty()) {
+        result.branches().put(step, rest);
+      }
+    });
     return result;
   }
 
@@ -141,14 +139,13 @@ public final class FieldSet {
   public FieldSet intersect(FieldSet other) {
     FieldSet result = new FieldSet();
     result.member = member && other.member;
-    children.forEach(
-        (step, child) -> {
-          FieldSet theirs = other.children.get(step);
-          FieldSet both = theirs == null ? new FieldSet() : child.intersect(theirs);
-          if (!both.isEmpty()) {
-            result.branches().put(step, both);
-          }
-        });
+    children.forEach((step, child) -> {
+      FieldSet theirs = other.children.get(step);
+      FieldSet both = theirs == null ? new FieldSet() : child.intersect(theirs);
+      if (!both.isEmpty()) {
+        result.branches().put(step, both);
+      }
+    });
     return result;
   }
 
@@ -175,9 +172,8 @@ public final class FieldSet {
     if (member) {
       into.add(prefix);
     }
-    children.forEach(
-        (step, child) ->
-            child.collect(prefix + readable(Excerpt.of(step, LONGEST_STEP)), into, most));
+    children.forEach((step, child) ->
+        child.collect(prefix + readable(Excerpt.of(step, LONGEST_STEP)), into, most));
   }
 
   private static String readable(String step) {

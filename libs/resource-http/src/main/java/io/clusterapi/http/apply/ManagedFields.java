@@ -160,20 +160,19 @@ public final class ManagedFields {
       return;
     }
     ArrayNode array = JsonNodeFactory.instance.arrayNode();
-    entries.forEach(
-        (manager, owned) -> {
-          ObjectNode entry = array.addObject();
-          entry.put("manager", manager.name()).put("operation", manager.operation());
-          entry.put("apiVersion", owned.apiVersion());
-          if (!owned.time().isEmpty()) {
-            entry.put("time", owned.time());
-          }
-          entry.put("fieldsType", "FieldsV1");
-          entry.set("fieldsV1", owned.fields().toJson());
-          if (!manager.subresource().isEmpty()) {
-            entry.put("subresource", manager.subresource());
-          }
-        });
+    entries.forEach((manager, owned) -> {
+      ObjectNode entry = array.addObject();
+      entry.put("manager", manager.name()).put("operation", manager.operation());
+      entry.put("apiVersion", owned.apiVersion());
+      if (!owned.time().isEmpty()) {
+        entry.put("time", owned.time());
+      }
+      entry.put("fieldsType", "FieldsV1");
+      entry.set("fieldsV1", owned.fields().toJson());
+      if (!manager.subresource().isEmpty()) {
+        entry.put("subresource", manager.subresource());
+      }
+    });
     metadata.set("managedFields", array);
   }
 

@@ -20,13 +20,12 @@ final class Merge {
     }
     Map<String, JsonNode> merged = new LinkedHashMap<>(Steps.children(live, shape));
     Steps.children(config, shape)
-        .forEach(
-            (step, value) -> {
-              JsonNode known = merged.get(step);
-              merged.put(
-                  step,
-                  known == null ? value.deepCopy() : merge(known, value, Steps.shape(shape, step)));
-            });
+        .forEach((step, value) -> {
+          JsonNode known = merged.get(step);
+          merged.put(
+              step,
+              known == null ? value.deepCopy() : merge(known, value, Steps.shape(shape, step)));
+        });
     return assemble(merged, live.isObject());
   }
 
@@ -43,37 +42,36 @@ final class Merge {
     }
     Map<String, JsonNode> rest = new LinkedHashMap<>();
     Steps.children(value, shape)
-        .forEach(
-            (step, child) -> {
-              FieldSet gone = dropped.children().get(step);
-              if (gone == null) {
-                rest.put(step, child);
-                return;
-              }
-              TypeShape childShape = Steps.shape(shape, step);
-              FieldSet wanted = kept.children().getOrDefault(step, new FieldSet());
-              FieldSet theirs = others.children().getOrDefault(step, new FieldSet());
-              boolean container = Steps.granular(child, childShape) && !child.isEmpty();
-              if (!container) {
-                if (!gone.member()) {
-                  rest.put(step, child);
-                }
-                return;
-              }
-              boolean item = step.startsWith("k:");
-              if (item && gone.member() && theirs.isEmpty()) {
-                return;
-              }
-              FieldSet below = gone.copy();
-              if (item) {
-                shape.keys().forEach(key -> below.remove("f:" + key));
-              }
-              JsonNode pruned = prune(child, below, wanted, theirs, childShape);
-              boolean onlyKeysLeft = item && keysOnly(pruned, shape);
-              if (!wanted.isEmpty() || !(pruned.isEmpty() || (gone.member() && onlyKeysLeft))) {
-                rest.put(step, pruned);
-              }
-            });
+        .forEach((step, child) -> {
+          FieldSet gone = dropped.children().get(step);
+          if (gone == null) {
+            rest.put(step, child);
+            return;
+          }
+          TypeShape childShape = Steps.shape(shape, step);
+          FieldSet wanted = kept.children().getOrDefault(step, new FieldSet());
+          FieldSet theirs = others.children().getOrDefault(step, new FieldSet());
+          boolean container = Steps.granular(child, childShape) && !child.isEmpty();
+          if (!container) {
+            if (!gone.member()) {
+              rest.put(step, child);
+            }
+            return;
+          }
+          boolean item = step.startsWith("k:");
+          if (item && gone.member() && theirs.isEmpty()) {
+            return;
+          }
+          FieldSet below = gone.copy();
+          if (item) {
+            shape.keys().forEach(key -> below.remove("f:" + key));
+          }
+          JsonNode pruned = prune(child, below, wanted, theirs, childShape);
+          boolean onlyKeysLeft = item && keysOnly(pruned, shape);
+          if (!wanted.isEmpty() || !(pruned.isEmpty() || (gone.member() && onlyKeysLeft))) {
+            rest.put(step, pruned);
+          }
+        });
     return assemble(rest, value.isObject());
   }
 

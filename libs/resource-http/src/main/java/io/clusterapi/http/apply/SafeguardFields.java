@@ -111,8 +111,7 @@ public final class SafeguardFields {
     if (kind.kind().equals("Cluster")) {
       object
           .at("/metadata/labels")
-          .forEachEntry(
-              (key, _) -> fields.at("f:metadata").at("f:labels").at("f:" + key).mark());
+          .forEachEntry((key, _) -> fields.at("f:metadata").at("f:labels").at("f:" + key).mark());
     }
     return fields;
   }

@@ -90,12 +90,11 @@ public final class StrategicMergePatch {
     }
     if (shape.listKind() == TypeShape.ListKind.ATOMIC || replace) {
       ArrayNode result = JsonNodeFactory.instance.arrayNode();
-      patch.forEach(
-          item -> {
-            if (!item.path("$patch").asText().equals("replace")) {
-              result.add(item);
-            }
-          });
+      patch.forEach(item -> {
+        if (!item.path("$patch").asText().equals("replace")) {
+          result.add(item);
+        }
+      });
       return result;
     }
     Map<String, JsonNode> items = new LinkedHashMap<>();
@@ -124,12 +123,11 @@ public final class StrategicMergePatch {
     Set<String> gone = new LinkedHashSet<>();
     values.forEach(value -> gone.add(value.toString()));
     ArrayNode rest = JsonNodeFactory.instance.arrayNode();
-    known.forEach(
-        item -> {
-          if (!gone.contains(visited(item.toString()))) {
-            rest.add(item);
-          }
-        });
+    known.forEach(item -> {
+      if (!gone.contains(visited(item.toString()))) {
+        rest.add(item);
+      }
+    });
     object.set(field, rest);
   }
 

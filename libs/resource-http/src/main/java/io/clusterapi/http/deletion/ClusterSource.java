@@ -33,9 +33,8 @@ public interface ClusterSource {
                 cluster -> Stream.of(UsingCluster.of(cluster.object())))
             : store
                 .find(kind, key.namespace(), key.cluster())
-                .map(
-                    found ->
-                        found.stream().map(cluster -> UsingCluster.of(cluster.object())).toList());
+                .map(found ->
+                    found.stream().map(cluster -> UsingCluster.of(cluster.object())).toList());
   }
 
   /** The live Clusters that an object belongs to or selects. */

@@ -78,10 +78,9 @@ public final class DeletionGuard {
     boolean lenient = object.kind().type() == Secret.class || Usage.isTemplate(object.kind());
     return clusters
         .findUsers(object)
-        .chain(
-            direct ->
-                ask(findServices(object, forced), object, lenient)
-                    .map(answers -> decide(object, direct, answers, forced)));
+        .chain(direct ->
+            ask(findServices(object, forced), object, lenient)
+                .map(answers -> decide(object, direct, answers, forced)));
   }
 
   private static StoredResource decide(
@@ -119,11 +118,10 @@ public final class DeletionGuard {
     if (RetainedTemplates.isRetained(held)) {
       return ask(findServices(held, false), held, false)
           .map(Answers::users)
-          .chain(
-              users ->
-                  users.isEmpty()
-                      ? store.delete(held, released)
-                      : store.replace(held, RetainedTemplates.retain(held, users), changed));
+          .chain(users ->
+              users.isEmpty()
+                  ? store.delete(held, released)
+                  : store.replace(held, RetainedTemplates.retain(held, users), changed));
     }
     List<Owner> holders =
         Holds.findHolders(held.object()).stream()
@@ -150,14 +148,13 @@ public final class DeletionGuard {
     return Multi.createFrom()
         .iterable(asked)
         .onItem()
-        .transformToUniAndMerge(
-            service -> {
-              Uni<Map.Entry<String, List<ObjectUser>>> answer =
-                  services.findUsers(service, used).map(users -> Map.entry(service.id(), users));
-              return lenient
-                  ? answer.ifNoItem().after(ANSWER_TIME).fail().onFailure().recoverWithNull()
-                  : answer;
-            })
+        .transformToUniAndMerge(service -> {
+          Uni<Map.Entry<String, List<ObjectUser>>> answer =
+              services.findUsers(service, used).map(users -> Map.entry(service.id(), users));
+          return lenient
+              ? answer.ifNoItem().after(ANSWER_TIME).fail().onFailure().recoverWithNull()
+              : answer;
+        })
         .collect()
         .asMap(Map.Entry::getKey, Map.Entry::getValue)
         .map(answers -> new Answers(answers, answers.size() == asked.size()));

@@ -36,17 +36,13 @@ final class DeletionRules {
     boolean allowed = retained || Usage.isDeletionAllowed(object);
     return users.stream()
         .filter(ObjectUser::guarded)
-        .flatMap(
-            user ->
-                user
-                    .need()
-                    .findMissingStep(allowed)
-                    .map(
-                        step ->
-                            describeCluster(user, stored)
-                                + " needs it; to delete it, first "
-                                + step)
-                    .stream())
+        .flatMap(user ->
+            user
+                .need()
+                .findMissingStep(allowed)
+                .map(step ->
+                    describeCluster(user, stored) + " needs it; to delete it, first " + step)
+                .stream())
         .findFirst();
   }
 

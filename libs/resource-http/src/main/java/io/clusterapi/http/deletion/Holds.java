@@ -48,13 +48,12 @@ public final class Holds {
     ObjectNode next = release(object.object());
     List<ObjectUser> holding = new ArrayList<>();
     new TreeMap<>(users)
-        .forEach(
-            (provider, all) -> {
-              if (holding.addAll(
-                  all.stream().filter(user -> anyUserCounts || user.keepsSecret()).toList())) {
-                next.withArray("/metadata/finalizers").add(UsageMarks.HOLD_PREFIX + provider);
-              }
-            });
+        .forEach((provider, all) -> {
+          if (holding.addAll(
+              all.stream().filter(user -> anyUserCounts || user.keepsSecret()).toList())) {
+            next.withArray("/metadata/finalizers").add(UsageMarks.HOLD_PREFIX + provider);
+          }
+        });
     if (!holding.isEmpty()) {
       next.withObject("/metadata/annotations")
           .put(UsageMarks.USED_BY, ObjectUser.describeIn(object.namespace(), holding));

@@ -59,19 +59,18 @@ public final class ProtectedHolds {
             Optional.of(before.namespace()),
             List.of(),
             hold -> Stream.of(hold).filter(_ -> selects(hold, before) || selects(hold, after)))
-        .invoke(
-            holds -> {
-              if (!holds.isEmpty() && holds.stream().noneMatch(hold -> selects(hold, after))) {
-                throw ApiFailure.forbidden(
-                    Groups.CLUSTER,
-                    "clusters",
-                    before.name(),
-                    ("metadata.labels: this edit would remove the protected Cluster from the selector of %s"
-                            + " %s, which is delaying a change to the Cluster; keep the Cluster's labels, or first"
-                            + " remove the Cluster's annotation %s")
-                        .formatted(kind.kind(), holds.getFirst().name(), Protection.ANNOTATION));
-              }
-            })
+        .invoke(holds -> {
+          if (!holds.isEmpty() && holds.stream().noneMatch(hold -> selects(hold, after))) {
+            throw ApiFailure.forbidden(
+                Groups.CLUSTER,
+                "clusters",
+                before.name(),
+                ("metadata.labels: this edit would remove the protected Cluster from the selector of %s"
+                        + " %s, which is delaying a change to the Cluster; keep the Cluster's labels, or first"
+                        + " remove the Cluster's annotation %s")
+                    .formatted(kind.kind(), holds.getFirst().name(), Protection.ANNOTATION));
+          }
+        })
         .replaceWithVoid();
   }
 

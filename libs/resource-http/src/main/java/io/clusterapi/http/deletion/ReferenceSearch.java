@@ -69,11 +69,10 @@ public final class ReferenceSearch implements InternalCall {
     this.owner = owner;
     this.identityNamespace =
         ProviderCatalog.of(owner)
-            .map(
-                own ->
-                    settings
-                        .apply("capi." + own.name() + ".identity-namespace")
-                        .orElse(own.namespace()))
+            .map(own ->
+                settings
+                    .apply("capi." + own.name() + ".identity-namespace")
+                    .orElse(own.namespace()))
             .orElse("");
     this.store = store;
     this.clusters = clusters;
@@ -129,22 +128,18 @@ public final class ReferenceSearch implements InternalCall {
               : List.of();
       return concat(userKinds, user -> scan(user, kind, used))
           .chain(referrers -> keepConsented(kind, used, referrers))
-          .chain(
-              referrers ->
-                  concat(
-                          referrers.stream()
-                              .flatMap(referrer -> referrer.shared().stream())
-                              .toList(),
-                          shared -> followShared(shared, viaDeleted))
-                      .map(
-                          further ->
-                              Stream.concat(
-                                      referrers.stream()
-                                          .filter(referrer -> referrer.shared().isEmpty())
-                                          .map(Referrer::user)
-                                          .map(user -> viaDeleted ? user.keepingSecret() : user),
-                                      further.stream())
-                                  .toList()));
+          .chain(referrers ->
+              concat(
+                      referrers.stream().flatMap(referrer -> referrer.shared().stream()).toList(),
+                      shared -> followShared(shared, viaDeleted))
+                  .map(further ->
+                      Stream.concat(
+                              referrers.stream()
+                                  .filter(referrer -> referrer.shared().isEmpty())
+                                  .map(Referrer::user)
+                                  .map(user -> viaDeleted ? user.keepingSecret() : user),
+                              further.stream())
+                          .toList()));
     }
 
     private Uni<List<ObjectUser>> followShared(StoredResource shared, boolean viaDeleted) {
@@ -166,14 +161,13 @@ public final class ReferenceSearch implements InternalCall {
                           Optional.of(used.namespace()).filter(_ -> local),
                           words,
                           this::readReferences)
-                      .map(
-                          all ->
-                              all.stream()
-                                  .collect(
-                                      Collectors.groupingBy(
-                                          Map.Entry::getKey,
-                                          Collectors.mapping(
-                                              Map.Entry::getValue, Collectors.toList()))))
+                      .map(all ->
+                          all.stream()
+                              .collect(
+                                  Collectors.groupingBy(
+                                      Map.Entry::getKey,
+                                      Collectors.mapping(
+                                          Map.Entry::getValue, Collectors.toList()))))
                       .plug(SharedAnswer::of))
           .map(index -> index.getOrDefault(used, List.of()));
     }
@@ -210,24 +204,21 @@ public final class ReferenceSearch implements InternalCall {
     return store
         .find(kind, used.namespace(), used.name())
         .map(found -> found.<JsonNode>map(StoredResource::object).orElse(MissingNode.getInstance()))
-        .chain(
-            lender ->
-                labels
-                    .read()
-                    .map(
-                        known ->
-                            referrers.stream()
-                                .filter(
-                                    neighbor.or(
-                                        referrer -> {
-                                          String namespace = referrer.user().namespace();
-                                          return ObjectReferences.consents(
-                                              kind,
-                                              lender,
-                                              namespace,
-                                              Optional.ofNullable(known.get(namespace)));
-                                        }))
-                                .toList()));
+        .chain(lender ->
+            labels
+                .read()
+                .map(known ->
+                    referrers.stream()
+                        .filter(
+                            neighbor.or(referrer -> {
+                              String namespace = referrer.user().namespace();
+                              return ObjectReferences.consents(
+                                  kind,
+                                  lender,
+                                  namespace,
+                                  Optional.ofNullable(known.get(namespace)));
+                            }))
+                        .toList()));
   }
 
   /** A user whose Cluster is unknown here still counts. */
@@ -240,21 +231,17 @@ public final class ReferenceSearch implements InternalCall {
           (one, other) -> one.equals(other) ? one : ClusterKey.shared(one.namespace()));
     }
     return concat(reads.values(), clusters::read)
-        .map(
-            found -> {
-              Map<ClusterKey, UsingCluster> known = new HashMap<>();
-              found.forEach(
-                  cluster ->
-                      known.put(new ClusterKey(cluster.namespace(), cluster.name()), cluster));
-              return users.stream()
-                  .flatMap(
-                      user -> {
-                        UsingCluster cluster =
-                            known.get(new ClusterKey(user.namespace(), user.cluster()));
-                        return cluster == null ? Stream.of(user) : user.within(cluster).stream();
-                      })
-                  .toList();
-            });
+        .map(found -> {
+          Map<ClusterKey, UsingCluster> known = new HashMap<>();
+          found.forEach(
+              cluster -> known.put(new ClusterKey(cluster.namespace(), cluster.name()), cluster));
+          return users.stream()
+              .flatMap(user -> {
+                UsingCluster cluster = known.get(new ClusterKey(user.namespace(), user.cluster()));
+                return cluster == null ? Stream.of(user) : user.within(cluster).stream();
+              })
+              .toList();
+        });
   }
 
   static UsedObject asUsed(StoredResource object) {

@@ -25,13 +25,12 @@ final class StoreScan {
       Function<StoredResource, Stream<T>> take) {
     ResourceQuery.Hints hints = new ResourceQuery.Hints(Optional.empty(), Optional.empty(), words);
     return Uni.createFrom()
-        .deferred(
-            () ->
-                read(
-                    store,
-                    new ResourceQuery(kind, namespace, PAGE, Optional.empty(), hints),
-                    take,
-                    new ArrayList<>()));
+        .deferred(() ->
+            read(
+                store,
+                new ResourceQuery(kind, namespace, PAGE, Optional.empty(), hints),
+                take,
+                new ArrayList<>()));
   }
 
   private static <T> Uni<List<T>> read(
@@ -41,17 +40,16 @@ final class StoreScan {
       List<T> found) {
     return store
         .list(query)
-        .chain(
-            page -> {
-              page.items().stream().flatMap(take).forEach(found::add);
-              return page.next().isEmpty()
-                  ? Uni.createFrom().item(found)
-                  : read(
-                      store,
-                      new ResourceQuery(
-                          query.kind(), query.namespace(), PAGE, page.next(), query.hints()),
-                      take,
-                      found);
-            });
+        .chain(page -> {
+          page.items().stream().flatMap(take).forEach(found::add);
+          return page.next().isEmpty()
+              ? Uni.createFrom().item(found)
+              : read(
+                  store,
+                  new ResourceQuery(
+                      query.kind(), query.namespace(), PAGE, page.next(), query.hints()),
+                  take,
+                  found);
+        });
   }
 }

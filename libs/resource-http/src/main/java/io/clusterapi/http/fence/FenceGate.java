@@ -68,22 +68,20 @@ public final class FenceGate implements OperationGate {
   /** Asks another process. */
   public static Uni<Answer> askClusterService(ServiceClient services, Question question) {
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                services
-                    .waiting(CALL_MILLIS)
-                    .send(
-                        Owner.CLUSTER,
-                        HttpMethod.POST,
-                        InternalCall.PATH + FenceCheck.CALL,
-                        Map.of("Content-Type", "application/json"),
-                        Mapper.toBytes(Mapper.json().valueToTree(question)))
-                    .toCompletionStage())
+        .completionStage(() ->
+            services
+                .waiting(CALL_MILLIS)
+                .send(
+                    Owner.CLUSTER,
+                    HttpMethod.POST,
+                    InternalCall.PATH + FenceCheck.CALL,
+                    Map.of("Content-Type", "application/json"),
+                    Mapper.toBytes(Mapper.json().valueToTree(question)))
+                .toCompletionStage())
         .map(FenceGate::read)
-        .onFailure(
-            failure ->
-                failure instanceof ServiceClient.Failure known
-                    && known.problem() == ServiceClient.Problem.OwnerUnknown)
+        .onFailure(failure ->
+            failure instanceof ServiceClient.Failure known
+                && known.problem() == ServiceClient.Problem.OwnerUnknown)
         .recoverWithItem(Answer.permit(PATIENCE));
   }
 

@@ -62,19 +62,18 @@ public final class Clones {
   /** Reads a Machine or a MachineSet with the objects that it refers to. */
   public Uni<HookObjects> readAll(Class<? extends HasMetadata> type, String name) {
     return read(type, name)
-        .chain(
-            owner -> {
-              JsonNode spec = owner.at(type == Machine.class ? "/spec" : "/spec/template/spec");
-              JsonNode config = spec.at("/bootstrap/configRef");
-              Uni<Optional<ObjectNode>> bootstrap =
-                  config.isObject()
-                      ? readReferenced(config).map(Optional::of)
-                      : Uni.createFrom().item(Optional.empty());
-              return Uni.combine()
-                  .all()
-                  .unis(readReferenced(spec.path("infrastructureRef")), bootstrap)
-                  .with((host, found) -> new HookObjects(owner, host, found));
-            });
+        .chain(owner -> {
+          JsonNode spec = owner.at(type == Machine.class ? "/spec" : "/spec/template/spec");
+          JsonNode config = spec.at("/bootstrap/configRef");
+          Uni<Optional<ObjectNode>> bootstrap =
+              config.isObject()
+                  ? readReferenced(config).map(Optional::of)
+                  : Uni.createFrom().item(Optional.empty());
+          return Uni.combine()
+              .all()
+              .unis(readReferenced(spec.path("infrastructureRef")), bootstrap)
+              .with((host, found) -> new HookObjects(owner, host, found));
+        });
   }
 
   /** A MachineSet that has lost a template, with templates made from one of its Machines. */
@@ -82,18 +81,15 @@ public final class Clones {
     return Uni.combine()
         .all()
         .unis(read(MachineSet.class, set), readAll(Machine.class, machine))
-        .with(
-            (owner, clones) ->
-                new HookObjects(
-                    owner,
-                    toTemplate(
-                        clones.infrastructure(), owner.at("/spec/template/spec/infrastructureRef")),
-                    clones
-                        .bootstrap()
-                        .map(
-                            config ->
-                                toTemplate(
-                                    config, owner.at("/spec/template/spec/bootstrap/configRef")))));
+        .with((owner, clones) ->
+            new HookObjects(
+                owner,
+                toTemplate(
+                    clones.infrastructure(), owner.at("/spec/template/spec/infrastructureRef")),
+                clones
+                    .bootstrap()
+                    .map(config ->
+                        toTemplate(config, owner.at("/spec/template/spec/bootstrap/configRef")))));
   }
 
   private ObjectNode toTemplate(ObjectNode clone, JsonNode reference) {
@@ -112,13 +108,12 @@ public final class Clones {
   /** A new clone of a template, under the name of the clone that it would replace. */
   public Uni<ObjectNode> previewReplacement(ObjectNode clone, JsonNode reference) {
     return readReferenced(reference)
-        .map(
-            template -> {
-              ObjectNode next = clone.deepCopy().retain("metadata");
-              next.put("apiVersion", template.path("apiVersion").asText())
-                  .put("kind", template.path("kind").asText().replaceFirst("Template$", ""));
-              return next.set("spec", template.withObject("/spec/template/spec"));
-            });
+        .map(template -> {
+          ObjectNode next = clone.deepCopy().retain("metadata");
+          next.put("apiVersion", template.path("apiVersion").asText())
+              .put("kind", template.path("kind").asText().replaceFirst("Template$", ""));
+          return next.set("spec", template.withObject("/spec/template/spec"));
+        });
   }
 
   /** Removes an annotation from the object of a reference, if that exists. */
@@ -206,12 +201,11 @@ public final class Clones {
             patch,
             dryRun)
         .onFailure(ServiceClient.Failure.class)
-        .transform(
-            failure ->
-                switch (failure.problem()) {
-                  case Refused, Forbidden -> new Unfit(failure.getMessage());
-                  default -> failure;
-                });
+        .transform(failure ->
+            switch (failure.problem()) {
+              case Refused, Forbidden -> new Unfit(failure.getMessage());
+              default -> failure;
+            });
   }
 
   private Uni<ObjectNode> readReferenced(JsonNode reference) {
@@ -220,15 +214,13 @@ public final class Clones {
 
   private Uni<ObjectNode> read(Kind kind, String name) {
     return find(kind, name)
-        .map(
-            found ->
-                found.orElseThrow(
-                    () -> {
-                      String message = kind.kind() + " " + name + " does not exist";
-                      return kind.kind().endsWith("Template")
-                          ? new MissingTemplate(message)
-                          : new Unfit(message);
-                    }));
+        .map(found ->
+            found.orElseThrow(() -> {
+              String message = kind.kind() + " " + name + " does not exist";
+              return kind.kind().endsWith("Template")
+                  ? new MissingTemplate(message)
+                  : new Unfit(message);
+            }));
   }
 
   private Uni<Optional<ObjectNode>> find(Kind kind, String name) {

@@ -95,12 +95,11 @@ public record HookObjects(
     if (node instanceof ObjectNode object) {
       object
           .properties()
-          .removeIf(
-              field ->
-                  field.getValue().isNull()
-                      || (field.getValue().isArray()
-                          && field.getValue().isEmpty()
-                          && !field.getKey().equals("taints")));
+          .removeIf(field ->
+              field.getValue().isNull()
+                  || (field.getValue().isArray()
+                      && field.getValue().isEmpty()
+                      && !field.getKey().equals("taints")));
     }
   }
 

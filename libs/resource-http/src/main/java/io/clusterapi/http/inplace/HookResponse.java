@@ -151,22 +151,20 @@ final class HookResponse {
     return Stream.of(known)
         .filter(one -> one.name().equals(value.textValue()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                unusable(
-                    "%s: expected one of %s, found %s"
-                        .formatted(field, List.of(known), quote(value.asText()))));
+        .orElseThrow(() ->
+            unusable(
+                "%s: expected one of %s, found %s"
+                    .formatted(field, List.of(known), quote(value.asText()))));
   }
 
   private static void requireKnown(JsonNode object, String prefix, List<String> known) {
-    object.forEachEntry(
-        (field, _) -> {
-          if (!known.contains(field)) {
-            throw unusable(
-                "unknown field %s%s; the extension must return only the fields of Cluster API 1.15"
-                    .formatted(prefix, quote(field)));
-          }
-        });
+    object.forEachEntry((field, _) -> {
+      if (!known.contains(field)) {
+        throw unusable(
+            "unknown field %s%s; the extension must return only the fields of Cluster API 1.15"
+                .formatted(prefix, quote(field)));
+      }
+    });
   }
 
   /** A response may hold keys, so only a plain word is quoted. */

@@ -50,24 +50,22 @@ public final class UpdaterClient {
       HookObjects current, HookObjects desired, String obstacle, Uni<?> dryRun, Clock clock) {
     String hook = "CanUpdate" + current.owner().path("kind").asText();
     return call(hook, Map.of("current", current.toTree(), "desired", desired.toTree()))
-        .chain(
-            answer -> {
-              if (answer.isEmpty()) {
-                return Uni.createFrom().item(new Verdict(describeMissing(hook)));
-              }
-              Permission permission =
-                  HookResponse.readPermission(answer.get(), current.patchFields());
-              String known =
-                  obstacle.isEmpty() ? current.judge(answer.get(), desired).obstacle() : obstacle;
-              Uni<String> found =
-                  known.isEmpty() && permission.allowed().contains(Allowed.UpdateInPlace)
-                      ? dryRun
-                          .replaceWith("")
-                          .onFailure(UpdaterClient::isRejection)
-                          .recoverWithItem(Throwable::getMessage)
-                      : Uni.createFrom().item(known);
-              return found.map(why -> permission.decide(why, clock.instant()));
-            });
+        .chain(answer -> {
+          if (answer.isEmpty()) {
+            return Uni.createFrom().item(new Verdict(describeMissing(hook)));
+          }
+          Permission permission = HookResponse.readPermission(answer.get(), current.patchFields());
+          String known =
+              obstacle.isEmpty() ? current.judge(answer.get(), desired).obstacle() : obstacle;
+          Uni<String> found =
+              known.isEmpty() && permission.allowed().contains(Allowed.UpdateInPlace)
+                  ? dryRun
+                      .replaceWith("")
+                      .onFailure(UpdaterClient::isRejection)
+                      .recoverWithItem(Throwable::getMessage)
+                  : Uni.createFrom().item(known);
+          return found.map(why -> permission.decide(why, clock.instant()));
+        });
   }
 
   /** Whether an object cannot take the change. A missing template is awaited instead. */
@@ -78,13 +76,11 @@ public final class UpdaterClient {
   /** Calls UpdateMachine, and fails until the extension reports that the update is complete. */
   public Uni<Completion> update(HookObjects desired) {
     return call(InPlaceMarks.UPDATE_HOOK, Map.of("desired", desired.toTree()))
-        .map(
-            answer ->
-                answer.orElseThrow(
-                    () ->
-                        failure(
-                            describeMissing(InPlaceMarks.UPDATE_HOOK)
-                                + "; register a handler with an ExtensionConfig, or delete the Machine")))
+        .map(answer ->
+            answer.orElseThrow(() ->
+                failure(
+                    describeMissing(InPlaceMarks.UPDATE_HOOK)
+                        + "; register a handler with an ExtensionConfig, or delete the Machine")))
         .map(HookResponse::readCompletion);
   }
 
@@ -111,30 +107,28 @@ public final class UpdaterClient {
         Mapper.json().createObjectNode().put("hook", hook).put("namespace", namespace);
     call.putObject("objects").setAll(objects);
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                services
-                    .send(
-                        Owner.CLUSTER,
-                        HttpMethod.POST,
-                        InternalCall.PATH + CALL,
-                        Map.of("Content-Type", "application/json"),
-                        Mapper.toBytes(call))
-                    .toCompletionStage())
+        .completionStage(() ->
+            services
+                .send(
+                    Owner.CLUSTER,
+                    HttpMethod.POST,
+                    InternalCall.PATH + CALL,
+                    Map.of("Content-Type", "application/json"),
+                    Mapper.toBytes(call))
+                .toCompletionStage())
         .onFailure()
         .transform(_ -> failure(hook + ": cluster-svc does not answer"))
-        .map(
-            reply -> {
-              if (!reply.ok() || reply.body().has("problem")) {
-                throw failure(
-                    hook
-                        + ": "
-                        + reply
-                            .body()
-                            .path("problem")
-                            .asText("cluster-svc answered with HTTP status " + reply.code()));
-              }
-              return Optional.ofNullable(reply.body().get("answer"));
-            });
+        .map(reply -> {
+          if (!reply.ok() || reply.body().has("problem")) {
+            throw failure(
+                hook
+                    + ": "
+                    + reply
+                        .body()
+                        .path("problem")
+                        .asText("cluster-svc answered with HTTP status " + reply.code()));
+          }
+          return Optional.ofNullable(reply.body().get("answer"));
+        });
   }
 }

@@ -85,19 +85,15 @@ public final class LargeRequests {
     SmallLoad load = new SmallLoad(user);
     return load.compute(() -> request.apply(load))
         .andThen(_ -> load.release())
-        .recover(
-            failure ->
-                failure instanceof TooLarge
-                    ? runInTurn(user, request)
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            failure instanceof TooLarge ? runInTurn(user, request) : Future.failedFuture(failure));
   }
 
   private <T> Future<T> runInTurn(String user, Function<Load, Future<T>> request) {
     LargeLoad load = new LargeLoad(vertx.getOrCreateContext());
     return awaitTurn(user, load.context())
         .compose(
-            _ ->
-                load.compute(() -> startLarge(user, load, request)).andThen(_ -> leave(user)));
+            _ -> load.compute(() -> startLarge(user, load, request)).andThen(_ -> leave(user)));
   }
 
   private <T> Future<T> startLarge(String user, Load load, Function<Load, Future<T>> request) {

@@ -55,9 +55,7 @@ public final class RequestMemory implements Shareable {
   public <T> Future<T> withBody(
       HttpServerRequest request, String user, long limit, Function<byte[], Future<T>> use) {
     Body body = new Body(user);
-    return RequestBody.read(request, limit, body::growTo)
-        .compose(use)
-        .andThen(_ -> body.release());
+    return RequestBody.read(request, limit, body::growTo).compose(use).andThen(_ -> body.release());
   }
 
   private final class Body {
@@ -121,22 +119,21 @@ public final class RequestMemory implements Shareable {
     }
     return vertx
         .executeBlocking(() -> encode(object, representation), false)
-        .map(
-            body -> {
-              if (!response.ended() && !response.closed()) {
-                int bytes = body.length();
-                warnings.forEach(warning -> ResponseWriter.warn(response, warning));
-                Future<Void> sent =
-                    response
-                        .setStatusCode(code)
-                        .putHeader("Cache-Control", "no-cache, private")
-                        .putHeader("Content-Type", representation.contentType())
-                        .end(body);
-                responses.take(user, bytes);
-                sent.onComplete(_ -> responses.release(user, bytes));
-              }
-              return null;
-            });
+        .map(body -> {
+          if (!response.ended() && !response.closed()) {
+            int bytes = body.length();
+            warnings.forEach(warning -> ResponseWriter.warn(response, warning));
+            Future<Void> sent =
+                response
+                    .setStatusCode(code)
+                    .putHeader("Cache-Control", "no-cache, private")
+                    .putHeader("Content-Type", representation.contentType())
+                    .end(body);
+            responses.take(user, bytes);
+            sent.onComplete(_ -> responses.release(user, bytes));
+          }
+          return null;
+        });
   }
 
   private static Buffer encode(ObjectNode object, Representation representation) {

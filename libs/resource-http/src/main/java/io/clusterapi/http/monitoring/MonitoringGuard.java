@@ -32,11 +32,10 @@ public class MonitoringGuard {
       @ConfigProperty(name = "capi.internal.token-file") Optional<String> internalFile) {
     this.accepted =
         tokenFile
-            .map(
-                file ->
-                    List.of(
-                        InternalToken.read("capi.monitoring.token-file", Path.of(file)),
-                        InternalToken.read(internalFile)))
+            .map(file ->
+                List.of(
+                    InternalToken.read("capi.monitoring.token-file", Path.of(file)),
+                    InternalToken.read(internalFile)))
             .orElse(List.of());
   }
 

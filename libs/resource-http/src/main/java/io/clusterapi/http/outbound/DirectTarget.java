@@ -53,11 +53,10 @@ interface DirectTarget {
     try {
       IpSubnetFilterRule rule =
           new IpSubnetFilterRule(base, Integer.parseInt(length), IpFilterRuleType.ACCEPT);
-      return Optional.of(
-          (host, port) ->
-              address(host)
-                  .filter(called -> rule.matches(new InetSocketAddress(called, port)))
-                  .isPresent());
+      return Optional.of((host, port) ->
+          address(host)
+              .filter(called -> rule.matches(new InetSocketAddress(called, port)))
+              .isPresent());
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }

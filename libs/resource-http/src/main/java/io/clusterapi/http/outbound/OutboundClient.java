@@ -64,10 +64,9 @@ public final class OutboundClient implements AutoCloseable {
    */
   public Future<WholeAnswer> send(RequestOptions options, Buffer body, int maxBytes) {
     return open(options)
-        .compose(
-            request ->
-                (body == null ? request.send() : request.send(body))
-                    .compose(response -> read(response, maxBytes, options.getTimeout())));
+        .compose(request ->
+            (body == null ? request.send() : request.send(body))
+                .compose(response -> read(response, maxBytes, options.getTimeout())));
   }
 
   /**
@@ -79,14 +78,13 @@ public final class OutboundClient implements AutoCloseable {
     Promise<WholeAnswer> whole = Promise.promise();
     Buffer body = Buffer.buffer();
     response.exceptionHandler(whole::tryFail);
-    response.handler(
-        chunk -> {
-          if (chunk.length() > maxBytes - body.length()) {
-            whole.tryFail(new ResponseTooLarge(maxBytes));
-          } else {
-            body.appendBuffer(chunk);
-          }
-        });
+    response.handler(chunk -> {
+      if (chunk.length() > maxBytes - body.length()) {
+        whole.tryFail(new ResponseTooLarge(maxBytes));
+      } else {
+        body.appendBuffer(chunk);
+      }
+    });
     response.endHandler(_ -> whole.tryComplete(new WholeAnswer(response, body)));
     if (idleMillis > 0) {
       AtomicInteger received = new AtomicInteger();

@@ -34,11 +34,10 @@ public record Proxy(Type type, String host, int port, String user, String passwo
   static Proxy parse(String variable, String value) {
     URI address =
         address(value.contains("://") ? value : "http://" + value)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "%s is not a valid proxy address: write it as http://host:port"
-                            .formatted(variable)));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "%s is not a valid proxy address: write it as http://host:port"
+                        .formatted(variable)));
     Type type =
         switch (address.getScheme().toLowerCase(Locale.ROOT)) {
           case "http" -> Type.HTTP;

@@ -103,13 +103,12 @@ public final class WebhookCalls {
     answer.future().onComplete(_ -> vertx.cancelTimer(timer));
     client
         .open(options.setConnectTimeout(seconds * 1_000L))
-        .compose(
-            request -> {
-              answer.future().onFailure(_ -> request.reset());
-              return request
-                  .send(Buffer.buffer(body))
-                  .compose(response -> client.read(response, MAX_ANSWER_BYTES, 0));
-            })
+        .compose(request -> {
+          answer.future().onFailure(_ -> request.reset());
+          return request
+              .send(Buffer.buffer(body))
+              .compose(response -> client.read(response, MAX_ANSWER_BYTES, 0));
+        })
         .onSuccess(answer::tryComplete)
         .onFailure(answer::tryFail);
     return answer.future();

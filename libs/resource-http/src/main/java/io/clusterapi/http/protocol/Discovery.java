@@ -146,14 +146,11 @@ public final class Discovery {
   /** All group and version pairs, core as an empty group. */
   public Set<String> groupVersions() {
     Set<String> result = new LinkedHashSet<>();
-    groups.forEach(
-        (group, versions) ->
-            versions
-                .keySet()
-                .forEach(
-                    version ->
-                        result.add(
-                            group.isEmpty() ? "api/" + version : "apis/" + group + "/" + version)));
+    groups.forEach((group, versions) ->
+        versions
+            .keySet()
+            .forEach(version ->
+                result.add(group.isEmpty() ? "api/" + version : "apis/" + group + "/" + version)));
     return result;
   }
 
@@ -238,25 +235,23 @@ public final class Discovery {
     node.put("apiVersion", "apidiscovery.k8s.io/" + form.version);
     node.putObject("metadata");
     ArrayNode items = node.putArray("items");
-    groups.forEach(
-        (group, versions) -> {
-          if (group.isEmpty() == core) {
-            ObjectNode item = items.addObject();
-            ObjectNode metadata = item.putObject("metadata");
-            if (!core) {
-              metadata.put("name", group);
-            }
-            metadata.putNull("creationTimestamp");
-            ArrayNode array = item.putArray("versions");
-            versions.forEach(
-                (version, resources) -> {
-                  ObjectNode entry = array.addObject();
-                  entry.put("version", version).put("freshness", "Current");
-                  ArrayNode list = entry.putArray("resources");
-                  resources.forEach(resource -> aggregated(list.addObject(), resource));
-                });
-          }
+    groups.forEach((group, versions) -> {
+      if (group.isEmpty() == core) {
+        ObjectNode item = items.addObject();
+        ObjectNode metadata = item.putObject("metadata");
+        if (!core) {
+          metadata.put("name", group);
+        }
+        metadata.putNull("creationTimestamp");
+        ArrayNode array = item.putArray("versions");
+        versions.forEach((version, resources) -> {
+          ObjectNode entry = array.addObject();
+          entry.put("version", version).put("freshness", "Current");
+          ArrayNode list = entry.putArray("resources");
+          resources.forEach(resource -> aggregated(list.addObject(), resource));
         });
+      }
+    });
     return node;
   }
 

@@ -69,13 +69,12 @@ public final class JsonPath {
     if (name.isEmpty()) {
       throw unsupported();
     }
-    steps.add(
-        (node, into) -> {
-          JsonNode value = node.get(name);
-          if (value != null) {
-            into.add(value);
-          }
-        });
+    steps.add((node, into) -> {
+      JsonNode value = node.get(name);
+      if (value != null) {
+        into.add(value);
+      }
+    });
   }
 
   private String plainName() {
@@ -118,13 +117,12 @@ public final class JsonPath {
     } catch (NumberFormatException _) {
       throw unsupported();
     }
-    steps.add(
-        (node, into) -> {
-          JsonNode value = node.get(index < 0 ? node.size() + index : index);
-          if (value != null) {
-            into.add(value);
-          }
-        });
+    steps.add((node, into) -> {
+      JsonNode value = node.get(index < 0 ? node.size() + index : index);
+      if (value != null) {
+        into.add(value);
+      }
+    });
   }
 
   private void filter(String condition) {
@@ -134,14 +132,13 @@ public final class JsonPath {
     }
     JsonPath left = of("." + condition.substring(0, equals).strip());
     String right = condition.substring(equals + 2).strip().replaceAll("^['\"]|['\"]$", "");
-    steps.add(
-        (node, into) -> {
-          for (JsonNode element : node) {
-            if (left.first(element).map(JsonNode::asText).filter(right::equals).isPresent()) {
-              into.add(element);
-            }
-          }
-        });
+    steps.add((node, into) -> {
+      for (JsonNode element : node) {
+        if (left.first(element).map(JsonNode::asText).filter(right::equals).isPresent()) {
+          into.add(element);
+        }
+      }
+    });
   }
 
   private int closing(int from) {

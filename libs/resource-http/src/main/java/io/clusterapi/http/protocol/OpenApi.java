@@ -96,9 +96,8 @@ public record OpenApi(Collection<Kind> kinds, Discovery discovery, Predicate<Str
       discovery.listed(groupVersion).forEach(resource -> paths.addResource(groupVersion, resource));
     }
     paths.addWritten(
-        serves.and(
-            path ->
-                whole || groupVersions.stream().anyMatch(one -> path.startsWith("/" + one + "/"))));
+        serves.and(path ->
+            whole || groupVersions.stream().anyMatch(one -> path.startsWith("/" + one + "/"))));
     return document;
   }
 

@@ -100,11 +100,9 @@ final class OpenApiPaths {
       String suffix =
           part.name().substring(0, 1).toUpperCase(Locale.ROOT) + part.name().substring(1);
       part.verbs()
-          .forEach(
-              verb ->
-                  addVerb(
-                      verb,
-                      new Target(all + "/{name}/" + part.name(), id + suffix, resource, part)));
+          .forEach(verb ->
+              addVerb(
+                  verb, new Target(all + "/{name}/" + part.name(), id + suffix, resource, part)));
     }
   }
 
@@ -240,10 +238,9 @@ final class OpenApiPaths {
       VARIABLE
           .matcher(path)
           .results()
-          .forEach(
-              name ->
-                  item.withArrayProperty("parameters")
-                      .add(parameter(name.group(1), "path", "string").put("required", true)));
+          .forEach(name ->
+              item.withArrayProperty("parameters")
+                  .add(parameter(name.group(1), "path", "string").put("required", true)));
     }
     ObjectNode node = paths.withObjectProperty(path).putObject(method).put("operationId", id);
     node.putArray("tags").add(ApiPath.parse(path).map(ApiPath::apiVersion).orElse("gateway"));
@@ -274,10 +271,9 @@ final class OpenApiPaths {
     Operation query(String names) {
       Stream.of(names.split(" "))
           .filter(name -> !name.isEmpty())
-          .forEach(
-              name ->
-                  node.withArrayProperty("parameters")
-                      .add(shared.computeIfAbsent(name, OpenApiPaths.this::queryParameter)));
+          .forEach(name ->
+              node.withArrayProperty("parameters")
+                  .add(shared.computeIfAbsent(name, OpenApiPaths.this::queryParameter)));
       return this;
     }
 

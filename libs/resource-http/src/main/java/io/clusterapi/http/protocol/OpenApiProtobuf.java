@@ -70,12 +70,11 @@ final class OpenApiProtobuf {
   private static Message path(JsonNode path) {
     Message message = new Message();
     Map<String, Integer> methods = Map.of("get", 2, "put", 3, "post", 4, "delete", 5, "patch", 8);
-    methods.forEach(
-        (method, number) -> {
-          if (path.has(method)) {
-            message.message(number, operation(path.path(method)));
-          }
-        });
+    methods.forEach((method, number) -> {
+      if (path.has(method)) {
+        message.message(number, operation(path.path(method)));
+      }
+    });
     path.path("parameters").forEach(parameter -> message.message(9, parameter(parameter)));
     return message;
   }

@@ -39,11 +39,8 @@ final class OpenApiSchemas {
           WRITTEN.properties().stream()
               .filter(section -> section.getValue().has(name))
               .findFirst()
-              .map(
-                  section ->
-                      refer(
-                          section.getKey() + "." + name,
-                          () -> expand(section.getValue().get(name))))
+              .map(section ->
+                  refer(section.getKey() + "." + name, () -> expand(section.getValue().get(name))))
               .orElseThrow(() -> missing(name));
     };
   }
@@ -64,13 +61,12 @@ final class OpenApiSchemas {
                       kind -> kind.group().equals(type.group()) && kind.kind().equals(type.kind()))
                   .findFirst()
                   .map(kind -> describe(kind, type.version()))
-                  .orElseGet(
-                      () ->
-                          expand(
-                              WRITTEN
-                                  .path(prefix(type))
-                                  .optional(type.kind())
-                                  .orElseThrow(() -> missing(type.kind()))));
+                  .orElseGet(() ->
+                      expand(
+                          WRITTEN
+                              .path(prefix(type))
+                              .optional(type.kind())
+                              .orElseThrow(() -> missing(type.kind()))));
           if (claimed) {
             schema.putArray(TYPE).add(type.toJson());
           }
@@ -110,16 +106,15 @@ final class OpenApiSchemas {
       return JSON.objectNode().put("type", "array").set("items", expand(written.get(0)));
     }
     ObjectNode schema = JSON.objectNode().put("type", "object");
-    written.forEachEntry(
-        (keyword, value) -> {
-          switch (keyword) {
-            case "items", "additionalProperties" -> schema.set(keyword, expand(value));
-            case "properties" ->
-                value.forEachEntry(
-                    (name, field) -> schema.withObjectProperty(keyword).set(name, expand(field)));
-            default -> schema.set(keyword, value);
-          }
-        });
+    written.forEachEntry((keyword, value) -> {
+      switch (keyword) {
+        case "items", "additionalProperties" -> schema.set(keyword, expand(value));
+        case "properties" ->
+            value.forEachEntry(
+                (name, field) -> schema.withObjectProperty(keyword).set(name, expand(field)));
+        default -> schema.set(keyword, value);
+      }
+    });
     return schema;
   }
 

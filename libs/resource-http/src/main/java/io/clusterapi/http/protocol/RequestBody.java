@@ -42,15 +42,14 @@ public final class RequestBody {
     }
     Promise<byte[]> promise = Promise.promise();
     Collector collected = new Collector(room, limit, Math.max(0, declaredLength(request)));
-    request.handler(
-        chunk -> {
-          if (collected.length + chunk.length() > limit) {
-            request.handler(_ -> {});
-            promise.tryFail(tooLarge(request, limit));
-          } else if (!promise.future().isComplete()) {
-            collected.add(chunk);
-          }
-        });
+    request.handler(chunk -> {
+      if (collected.length + chunk.length() > limit) {
+        request.handler(_ -> {});
+        promise.tryFail(tooLarge(request, limit));
+      } else if (!promise.future().isComplete()) {
+        collected.add(chunk);
+      }
+    });
     request.endHandler(_ -> collected.complete(promise));
     request.exceptionHandler(_ -> promise.tryFail(cutShort()));
     request.resume();

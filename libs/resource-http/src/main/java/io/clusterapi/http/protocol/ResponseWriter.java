@@ -45,12 +45,11 @@ public final class ResponseWriter {
     }
     vertx
         .executeBlocking(() -> encode(body, representation), false)
-        .onSuccess(
-            buffer -> {
-              if (!response.closed()) {
-                response.end(buffer);
-              }
-            })
+        .onSuccess(buffer -> {
+          if (!response.closed()) {
+            response.end(buffer);
+          }
+        })
         .onFailure(_ -> response.reset());
   }
 
@@ -119,13 +118,12 @@ public final class ResponseWriter {
     ControlCharacters.escape(text)
         .chars()
         .limit(512)
-        .forEach(
-            c -> {
-              if (c == '"' || c == '\\') {
-                quoted.append('\\');
-              }
-              quoted.append(c > 0x7e ? '?' : (char) c);
-            });
+        .forEach(c -> {
+          if (c == '"' || c == '\\') {
+            quoted.append('\\');
+          }
+          quoted.append(c > 0x7e ? '?' : (char) c);
+        });
     return quoted.append('"').toString();
   }
 }

@@ -70,76 +70,70 @@ final class DeleteHandler {
     Options options = options(call, body);
     return reading
         .find(call)
-        .call(
-            found ->
-                Multi.createFrom()
-                    .iterable(found.items())
-                    .call(resource -> guard.prepare(resource, call.user(), options.forced))
-                    .collect()
-                    .last())
-        .chain(
-            found ->
-                Multi.createFrom()
-                    .iterable(found.items())
-                    .onItem()
-                    .transformToUniAndConcatenate(resource -> deleteOne(call, options, resource))
-                    .collect()
-                    .asList()
-                    .map(
-                        deleted -> {
-                          ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-                          metadata.put("resourceVersion", Long.toString(found.revision()));
-                          return Answer.ok(representing.list(call, deleted, metadata));
-                        }));
+        .call(found ->
+            Multi.createFrom()
+                .iterable(found.items())
+                .call(resource -> guard.prepare(resource, call.user(), options.forced))
+                .collect()
+                .last())
+        .chain(found ->
+            Multi.createFrom()
+                .iterable(found.items())
+                .onItem()
+                .transformToUniAndConcatenate(resource -> deleteOne(call, options, resource))
+                .collect()
+                .asList()
+                .map(deleted -> {
+                  ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+                  metadata.put("resourceVersion", Long.toString(found.revision()));
+                  return Answer.ok(representing.list(call, deleted, metadata));
+                }));
   }
 
   private Uni<ObjectNode> deleteOne(Call call, Options options, StoredResource resource) {
     return checkAndDelete(call, options, resource)
         .onFailure(ResourceStore.Conflict.class)
-        .recoverWithUni(
-            () ->
-                store
-                    .find(resource.kind(), resource.namespace(), resource.name())
-                    .chain(
-                        again ->
-                            again.isEmpty() || !again.get().uid().equals(resource.uid())
-                                ? Uni.createFrom().item(resource.object())
-                                : deleteOne(call, options, again.get())));
+        .recoverWithUni(() ->
+            store
+                .find(resource.kind(), resource.namespace(), resource.name())
+                .chain(again ->
+                    again.isEmpty() || !again.get().uid().equals(resource.uid())
+                        ? Uni.createFrom().item(resource.object())
+                        : deleteOne(call, options, again.get())));
   }
 
   private Uni<ObjectNode> attempt(Call call, Options options, int attempts) {
     Kind kind = call.kind();
     Uni<ObjectNode> once =
         call.findIn(store)
-            .chain(
-                found -> {
-                  StoredResource live =
-                      found
-                          .filter(object -> options.forced || call.sees(object))
-                          .orElseThrow(() -> ApiFailure.notFound(kind, call.name()));
-                  Metadata.checkPreconditions(
-                      kind, live.object(), options.resourceVersion, options.uid);
-                  if (isDeleting(live)
-                      && options.forced
-                      && !options.dryRun
-                      && Holds.isHeld(live.object())) {
-                    return store
-                        .replace(
-                            live,
-                            Holds.release(live.object()),
-                            List.of(WriteHandler.note(ApiReason.DeletionRequested, call)))
-                        .map(StoredResource::object);
-                  }
-                  if (isDeleting(live) && options.propagation == Propagation.BACKGROUND) {
-                    return Uni.createFrom().item(live.object());
-                  }
-                  return checkAndDelete(
-                      call,
-                      options,
-                      NamespaceObjects.isNamespace(kind) && !options.dryRun
-                          ? NamespaceObjects.terminating(live)
-                          : live);
-                });
+            .chain(found -> {
+              StoredResource live =
+                  found
+                      .filter(object -> options.forced || call.sees(object))
+                      .orElseThrow(() -> ApiFailure.notFound(kind, call.name()));
+              Metadata.checkPreconditions(
+                  kind, live.object(), options.resourceVersion, options.uid);
+              if (isDeleting(live)
+                  && options.forced
+                  && !options.dryRun
+                  && Holds.isHeld(live.object())) {
+                return store
+                    .replace(
+                        live,
+                        Holds.release(live.object()),
+                        List.of(WriteHandler.note(ApiReason.DeletionRequested, call)))
+                    .map(StoredResource::object);
+              }
+              if (isDeleting(live) && options.propagation == Propagation.BACKGROUND) {
+                return Uni.createFrom().item(live.object());
+              }
+              return checkAndDelete(
+                  call,
+                  options,
+                  NamespaceObjects.isNamespace(kind) && !options.dryRun
+                      ? NamespaceObjects.terminating(live)
+                      : live);
+            });
     return once.onFailure(failure -> attempts > 1 && failure instanceof ResourceStore.Conflict)
         .recoverWithUni(() -> attempt(call, options, attempts - 1));
   }
@@ -151,11 +145,10 @@ final class DeleteHandler {
     }
     return guard
         .prepare(live, call.user(), options.forced)
-        .chain(
-            last ->
-                options.dryRun
-                    ? store.checkWritable(call.namespace()).replaceWith(last)
-                    : write(call, options, live, last))
+        .chain(last ->
+            options.dryRun
+                ? store.checkWritable(call.namespace()).replaceWith(last)
+                : write(call, options, live, last))
         .map(StoredResource::object);
   }
 

@@ -116,21 +116,19 @@ class DeletionBeans {
    */
   private static Uni<List<ObjectUser>> ask(ServiceClient client, Owner owner, UsedObject used) {
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                client
-                    .send(
-                        owner,
-                        HttpMethod.POST,
-                        InternalCall.PATH + ObjectUser.CALL,
-                        Map.of("Content-Type", "application/json"),
-                        Mapper.toBytes(Mapper.valueToTree(used)))
-                    .toCompletionStage())
+        .completionStage(() ->
+            client
+                .send(
+                    owner,
+                    HttpMethod.POST,
+                    InternalCall.PATH + ObjectUser.CALL,
+                    Map.of("Content-Type", "application/json"),
+                    Mapper.toBytes(Mapper.valueToTree(used)))
+                .toCompletionStage())
         .map(DeletionBeans::readUsers)
-        .onFailure(
-            failure ->
-                failure instanceof ServiceClient.Failure known
-                    && known.problem() == ServiceClient.Problem.OwnerUnknown)
+        .onFailure(failure ->
+            failure instanceof ServiceClient.Failure known
+                && known.problem() == ServiceClient.Problem.OwnerUnknown)
         .recoverWithItem(List.of());
   }
 

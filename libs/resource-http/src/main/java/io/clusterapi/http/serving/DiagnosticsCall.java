@@ -81,10 +81,9 @@ class DiagnosticsCall implements InternalCall {
     return Uni.createFrom()
         .item(() -> gather(request))
         .runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
-        .plug(
-            work ->
-                oneThread.pass(
-                    new Rank(ClusterKey.shared(request.path("namespace").asText()), 0), work));
+        .plug(work ->
+            oneThread.pass(
+                new Rank(ClusterKey.shared(request.path("namespace").asText()), 0), work));
   }
 
   private ObjectNode gather(JsonNode request) {
@@ -117,11 +116,10 @@ class DiagnosticsCall implements InternalCall {
       Map<ClusterKey, List<T>> found,
       BiConsumer<ObjectNode, T> fill) {
     Map<String, List<List<Map.Entry<ClusterKey, T>>>> namespaces = new TreeMap<>();
-    found.forEach(
-        (key, items) ->
-            namespaces
-                .computeIfAbsent(key.namespace(), _ -> new ArrayList<>())
-                .add(items.stream().map(item -> Map.entry(key, item)).toList()));
+    found.forEach((key, items) ->
+        namespaces
+            .computeIfAbsent(key.namespace(), _ -> new ArrayList<>())
+            .add(items.stream().map(item -> Map.entry(key, item)).toList()));
     List<List<Map.Entry<ClusterKey, T>>> turns =
         namespaces.values().stream().map(own -> Diagnostics.takeInTurns(own, MOST)).toList();
     ArrayNode list = answer.putArray(field);

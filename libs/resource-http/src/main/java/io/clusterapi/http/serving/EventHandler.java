@@ -49,35 +49,31 @@ final class EventHandler {
     // Read before the events: a watch from it may repeat one, but misses none.
     String revision = Long.toString(Math.max(1, log.newest()));
     return log.events(stored(path))
-        .map(
-            found -> {
-              List<ObjectNode> events =
-                  found.stream()
-                      .map(event -> rendered(path.group(), event))
-                      .filter(fields::matches)
-                      .filter(labels::matches)
-                      .toList();
-              if (path.collection()) {
-                return Events.list(path, events, revision);
-              }
-              return events.stream()
-                  .filter(event -> Metadata.text(event, "name").equals(path.name()))
-                  .findFirst()
-                  .orElseThrow(
-                      () ->
-                          ApiFailure.of(
-                              404, "NotFound", "events \"%s\" not found".formatted(path.name())));
-            });
+        .map(found -> {
+          List<ObjectNode> events =
+              found.stream()
+                  .map(event -> rendered(path.group(), event))
+                  .filter(fields::matches)
+                  .filter(labels::matches)
+                  .toList();
+          if (path.collection()) {
+            return Events.list(path, events, revision);
+          }
+          return events.stream()
+              .filter(event -> Metadata.text(event, "name").equals(path.name()))
+              .findFirst()
+              .orElseThrow(() ->
+                  ApiFailure.of(404, "NotFound", "events \"%s\" not found".formatted(path.name())));
+        });
   }
 
   /** Namespaces of the objects whose events a path names, empty for all. */
   static Set<String> stored(ApiPath path) {
     return path.namespace()
-        .map(
-            namespace ->
-                namespace.equals(NAMESPACE_OF_CLUSTER_SCOPED)
-                    ? Set.of(namespace, "")
-                    : Set.of(namespace))
+        .map(namespace ->
+            namespace.equals(NAMESPACE_OF_CLUSTER_SCOPED)
+                ? Set.of(namespace, "")
+                : Set.of(namespace))
         .orElse(Set.of());
   }
 

@@ -96,13 +96,12 @@ final class EventWatchStream {
         .subscribe()
         .with(
             found ->
-                context.runOnContext(
-                    _ -> {
-                      for (int i = found.size() - 1; i >= 0; i--) {
-                        send("ADDED", found.get(i));
-                      }
-                      done(newest);
-                    }),
+                context.runOnContext(_ -> {
+                  for (int i = found.size() - 1; i >= 0; i--) {
+                    send("ADDED", found.get(i));
+                  }
+                  done(newest);
+                }),
             failure -> context.runOnContext(_ -> fail(Failures.of(failure))));
   }
 
@@ -129,13 +128,12 @@ final class EventWatchStream {
         .subscribe()
         .with(
             found ->
-                context.runOnContext(
-                    _ -> {
-                      found
-                          .events()
-                          .forEach(event -> send(event.count() > 1 ? "MODIFIED" : "ADDED", event));
-                      done(found.revision());
-                    }),
+                context.runOnContext(_ -> {
+                  found
+                      .events()
+                      .forEach(event -> send(event.count() > 1 ? "MODIFIED" : "ADDED", event));
+                  done(found.revision());
+                }),
             failure -> context.runOnContext(_ -> fail(Failures.of(failure))));
   }
 

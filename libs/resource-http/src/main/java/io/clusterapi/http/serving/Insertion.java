@@ -37,32 +37,26 @@ final class Insertion {
     return store
         .checkWritable(call.namespace())
         .chain(this::find)
-        .map(
-            found -> {
-              if (found.isPresent() && !RetainedTemplates.isRetained(found.get())) {
-                throw ApiFailure.alreadyExists(call.kind(), name);
-              }
-              return found.map(this::warn).orElse(admitted.warnings());
-            });
+        .map(found -> {
+          if (found.isPresent() && !RetainedTemplates.isRetained(found.get())) {
+            throw ApiFailure.alreadyExists(call.kind(), name);
+          }
+          return found.map(this::warn).orElse(admitted.warnings());
+        });
   }
 
   Uni<Result> store(Note note) {
     return store
         .create(call.kind(), admitted.object(), List.of(note), call.writeIds())
         .map(stored -> new Result(stored, admitted.warnings()))
-        .onFailure(
-            failure ->
-                failure instanceof ResourceStore.AlreadyExists && Usage.isTemplate(call.kind()))
-        .recoverWithUni(
-            exists ->
-                find()
-                    .chain(
-                        found ->
-                            found.isEmpty() ? store(note) : replace(found.get(), note, exists)))
+        .onFailure(failure ->
+            failure instanceof ResourceStore.AlreadyExists && Usage.isTemplate(call.kind()))
+        .recoverWithUni(exists ->
+            find()
+                .chain(found -> found.isEmpty() ? store(note) : replace(found.get(), note, exists)))
         .onFailure(ResourceStore.AlreadyExists.class)
-        .transform(
-            failure ->
-                call.path().collection() ? ApiFailure.alreadyExists(call.kind(), name) : failure);
+        .transform(failure ->
+            call.path().collection() ? ApiFailure.alreadyExists(call.kind(), name) : failure);
   }
 
   private Uni<Result> replace(StoredResource found, Note note, Throwable exists) {

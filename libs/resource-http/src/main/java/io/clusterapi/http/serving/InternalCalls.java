@@ -42,14 +42,11 @@ final class InternalCalls {
     }
     RequestMemory.of(Vertx.currentContext().owner())
         .withBody(request, request.path(), maxBody, body -> answer(request.path(), body))
-        .onSuccess(
-            answer ->
-                ResponseWriter.writeText(
-                    request.response(), 200, Buffer.buffer(Mapper.toBytes(answer))))
-        .onFailure(
-            failure ->
-                ResponseWriter.failure(
-                    request.response(), Representation.JSON, Failures.of(failure)));
+        .onSuccess(answer ->
+            ResponseWriter.writeText(
+                request.response(), 200, Buffer.buffer(Mapper.toBytes(answer))))
+        .onFailure(failure ->
+            ResponseWriter.failure(request.response(), Representation.JSON, Failures.of(failure)));
   }
 
   private Future<ObjectNode> answer(String path, byte[] body) {

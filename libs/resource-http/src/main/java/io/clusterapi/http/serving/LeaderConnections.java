@@ -57,13 +57,12 @@ final class LeaderConnections {
 
   /** A leader that has only withdrawn its address still finishes its requests. */
   private void closeOutdated(Map<HttpConnection, String> connections, Optional<String> current) {
-    connections.forEach(
-        (connection, leader) -> {
-          if (leadership.isServing() || !current.orElse(leader).equals(leader)) {
-            open.remove(connection);
-            connection.close();
-          }
-        });
+    connections.forEach((connection, leader) -> {
+      if (leadership.isServing() || !current.orElse(leader).equals(leader)) {
+        open.remove(connection);
+        connection.close();
+      }
+    });
     scheduled.set(false);
     schedule();
   }

@@ -115,19 +115,17 @@ final class LeaderForwarding {
             ? Future.succeededFuture(Optional.empty())
             : Future.fromCompletionStage(leaderAddress.get().subscribeAsCompletionStage(), context);
     leader
-        .compose(
-            url ->
-                url.map(found -> connect(request, found))
-                    .orElseGet(() -> Future.failedFuture("nobody leads")))
+        .compose(url ->
+            url.map(found -> connect(request, found))
+                .orElseGet(() -> Future.failedFuture("nobody leads")))
         .onSuccess(upstream -> send(request, upstream))
-        .onFailure(
-            nobody -> {
-              if (System.nanoTime() - deadline < 0) {
-                vertx.setTimer(LOOK_AGAIN_MILLIS, _ -> attempt(request, context, deadline));
-              } else {
-                fail(request, unavailable(nobody instanceof ConnectException ? SILENT : NOBODY));
-              }
-            });
+        .onFailure(nobody -> {
+          if (System.nanoTime() - deadline < 0) {
+            vertx.setTimer(LOOK_AGAIN_MILLIS, _ -> attempt(request, context, deadline));
+          } else {
+            fail(request, unavailable(nobody instanceof ConnectException ? SILENT : NOBODY));
+          }
+        });
   }
 
   private Future<HttpClientRequest> connect(HttpServerRequest request, String leader) {
@@ -158,13 +156,12 @@ final class LeaderForwarding {
     }
     (withBody ? upstream.send(request) : upstream.send())
         .onSuccess(answer -> stream(answer, response, watch))
-        .onFailure(
-            _ ->
-                fail(
-                    request,
-                    Requests.mayStore(request)
-                        ? ApiFailure.outcomeUnknown("the leader of this service")
-                        : unavailable(SILENT)));
+        .onFailure(_ ->
+            fail(
+                request,
+                Requests.mayStore(request)
+                    ? ApiFailure.outcomeUnknown("the leader of this service")
+                    : unavailable(SILENT)));
   }
 
   private void stream(HttpClientResponse answer, HttpServerResponse response, boolean watch) {
@@ -185,14 +182,13 @@ final class LeaderForwarding {
         .pipe()
         .endOnFailure(false)
         .to(response)
-        .onComplete(
-            piped -> {
-              forget.run();
-              if (piped.failed() && !response.ended()) {
-                // An answer that was cut off must not look complete.
-                response.reset();
-              }
-            });
+        .onComplete(piped -> {
+          forget.run();
+          if (piped.failed() && !response.ended()) {
+            // An answer that was cut off must not look complete.
+            response.reset();
+          }
+        });
   }
 
   private static Future<?> endWatch(HttpClientResponse answer, HttpServerResponse response) {
@@ -204,12 +200,11 @@ final class LeaderForwarding {
   }
 
   private static void copy(MultiMap from, MultiMap to) {
-    from.forEach(
-        header -> {
-          if (!ONE_HOP.contains(header.getKey().toLowerCase(Locale.ROOT))) {
-            to.add(header.getKey(), header.getValue());
-          }
-        });
+    from.forEach(header -> {
+      if (!ONE_HOP.contains(header.getKey().toLowerCase(Locale.ROOT))) {
+        to.add(header.getKey(), header.getValue());
+      }
+    });
   }
 
   private static ApiFailure unavailable(String message) {

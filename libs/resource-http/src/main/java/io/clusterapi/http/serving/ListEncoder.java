@@ -102,9 +102,8 @@ final class ListEncoder {
     metadata.put("resourceVersion", Long.toString(batch.revision()));
     batch
         .next()
-        .ifPresent(
-            position ->
-                metadata.put("continue", new ContinueToken(batch.revision(), position).encode()));
+        .ifPresent(position ->
+            metadata.put("continue", new ContinueToken(batch.revision(), position).encode()));
     return metadata;
   }
 }

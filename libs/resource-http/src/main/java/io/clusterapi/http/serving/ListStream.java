@@ -67,15 +67,13 @@ final class ListStream {
   private Uni<?> sendListing() {
     Listing listing = store.openListing(selection.nextQuery());
     Uni<Boolean> small =
-        inTurn(
-            () ->
-                listing
-                    .readIfSmall()
-                    .chain(
-                        part ->
-                            part.isEmpty()
-                                ? Uni.createFrom().item(false)
-                                : encode(part.get()).replaceWith(true)));
+        inTurn(() ->
+            listing
+                .readIfSmall()
+                .chain(part ->
+                    part.isEmpty()
+                        ? Uni.createFrom().item(false)
+                        : encode(part.get()).replaceWith(true)));
     Uni<?> large =
         repeat(() -> inTurn(() -> listing.readNext().chain(this::encode)).call(this::send))
             .eventually(listing::close);
@@ -123,10 +121,7 @@ final class ListStream {
     Promise<Void> taken = Promise.promise();
     long since = readers.millis();
     long allowed = unsent.length() / Readers.BYTES_PER_MILLI;
-    response
-        .write(unsent)
-        .onSuccess(taken::tryComplete)
-        .onFailure(_ -> taken.tryFail(abandoned()));
+    response.write(unsent).onSuccess(taken::tryComplete).onFailure(_ -> taken.tryFail(abandoned()));
     unsent = Buffer.buffer();
     Runnable check =
         () -> {
@@ -138,11 +133,10 @@ final class ListStream {
     long timer = context.owner().setPeriodic(CHECK_MILLIS, _ -> check.run());
     return taken
         .future()
-        .andThen(
-            _ -> {
-              context.owner().cancelTimer(timer);
-              behindMillis = Math.max(0, behindMillis + readers.millis() - since - allowed);
-            });
+        .andThen(_ -> {
+          context.owner().cancelTimer(timer);
+          behindMillis = Math.max(0, behindMillis + readers.millis() - since - allowed);
+        });
   }
 
   private void checkClient() {

@@ -78,16 +78,13 @@ public final class MoveApi {
                                     .writeValueAsBytes(
                                         Map.of("result", take(step, arguments(body)))),
                             false)))
-        .onSuccess(
-            answer ->
-                request
-                    .response()
-                    .putHeader("Content-Type", "application/json")
-                    .end(Buffer.buffer(answer)))
-        .onFailure(
-            failure ->
-                ResponseWriter.failure(
-                    request.response(), Representation.JSON, Failures.of(failure)));
+        .onSuccess(answer ->
+            request
+                .response()
+                .putHeader("Content-Type", "application/json")
+                .end(Buffer.buffer(answer)))
+        .onFailure(failure ->
+            ResponseWriter.failure(request.response(), Representation.JSON, Failures.of(failure)));
   }
 
   /** The arguments of all steps. Each step has some of them. */
@@ -163,12 +160,11 @@ public final class MoveApi {
       case "keepheld" -> done(() -> backups.keepHeld(id.get(), required(given.held(), "held")));
       case "held" -> backups.held();
       case "resumeall" ->
-          done(
-              () ->
-                  backups.resumeAll(
-                      required(given.clusters(), "clusters").stream()
-                          .map(ClusterName::parse)
-                          .toList()));
+          done(() ->
+              backups.resumeAll(
+                  required(given.clusters(), "clusters").stream()
+                      .map(ClusterName::parse)
+                      .toList()));
       case "settle" ->
           backups.settle(id.get(), required(given.cluster(), "cluster")).stream().toList();
       default -> throw ApiFailure.noSuchResource();

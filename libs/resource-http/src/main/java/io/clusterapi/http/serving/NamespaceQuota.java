@@ -60,9 +60,8 @@ public final class NamespaceQuota {
     return Multi.createFrom()
         .iterable(kinds)
         .onItem()
-        .transformToUniAndConcatenate(
-            kind ->
-                store.list(new ResourceQuery(kind, Optional.of(namespace), 0, Optional.empty())))
+        .transformToUniAndConcatenate(kind ->
+            store.list(new ResourceQuery(kind, Optional.of(namespace), 0, Optional.empty())))
         .onItem()
         .transformToIterable(page -> page.items())
         .map(StoredResource::object)
@@ -73,10 +72,9 @@ public final class NamespaceQuota {
   private void check(Kind kind, ObjectNode object, List<ObjectNode> stored) {
     String name = object.at("/metadata/name").asText();
     List<ObjectNode> next = new ArrayList<>(stored);
-    next.removeIf(
-        old ->
-            old.path("kind").asText().equals(kind.kind())
-                && old.at("/metadata/name").asText().equals(name));
+    next.removeIf(old ->
+        old.path("kind").asText().equals(kind.kind())
+            && old.at("/metadata/name").asText().equals(name));
     next.add(object);
     long before = usage.applyAsLong(stored);
     long after = usage.applyAsLong(next);

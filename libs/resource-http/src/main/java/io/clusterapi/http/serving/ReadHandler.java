@@ -64,12 +64,11 @@ final class ReadHandler {
     response.putHeader("Content-Type", call.representation().contentType());
     return stream(
             call, response, ListSelection.ofPage(call), new ListEncoder(call, representing)::append)
-        .onSuccess(
-            end -> {
-              if (!response.closed()) {
-                response.end(end.rest());
-              }
-            });
+        .onSuccess(end -> {
+          if (!response.closed()) {
+            response.end(end.rest());
+          }
+        });
   }
 
   Future<ListStream.End> stream(
@@ -108,15 +107,14 @@ final class ReadHandler {
       Kind kind, Optional<ResourceQuery.Position> after, Set<String> names) {
     return store
         .list(new ResourceQuery(kind, Optional.empty(), 1, after))
-        .chain(
-            page -> {
-              if (page.items().isEmpty()) {
-                return Uni.createFrom().item(names);
-              }
-              String namespace = page.items().getFirst().namespace();
-              names.add(namespace);
-              return namespacesAfter(
-                  kind, Optional.of(new ResourceQuery.Position(namespace, BEHIND_NAMES)), names);
-            });
+        .chain(page -> {
+          if (page.items().isEmpty()) {
+            return Uni.createFrom().item(names);
+          }
+          String namespace = page.items().getFirst().namespace();
+          names.add(namespace);
+          return namespacesAfter(
+              kind, Optional.of(new ResourceQuery.Position(namespace, BEHIND_NAMES)), names);
+        });
   }
 }

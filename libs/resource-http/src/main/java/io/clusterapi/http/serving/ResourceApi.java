@@ -226,10 +226,9 @@ public final class ResourceApi {
       request.resume();
       reading
           .list(call, request.response())
-          .onFailure(
-              failure ->
-                  ResponseWriter.failure(
-                      request.response(), call.representation(), explain(request, failure)));
+          .onFailure(failure ->
+              ResponseWriter.failure(
+                  request.response(), call.representation(), explain(request, failure)));
       return;
     }
     Future<Void> answered =
@@ -237,10 +236,9 @@ public final class ResourceApi {
             ? run(request, call, context, new byte[0])
             : memory.withBody(
                 request, call.user(), maxBody, body -> run(request, call, context, body));
-    answered.onFailure(
-        failure ->
-            ResponseWriter.failure(
-                request.response(), call.representation(), explain(request, failure)));
+    answered.onFailure(failure ->
+        ResponseWriter.failure(
+            request.response(), call.representation(), explain(request, failure)));
   }
 
   private Future<Void> run(HttpServerRequest request, Call call, Context context, byte[] body) {
@@ -249,15 +247,14 @@ public final class ResourceApi {
         body.length,
         load ->
             runVerb(request, call.with(load), context, body)
-                .compose(
-                    answer ->
-                        memory.send(
-                            request.response(),
-                            call.user(),
-                            call.representation(),
-                            answer.code(),
-                            answer.body(),
-                            answer.warnings())));
+                .compose(answer ->
+                    memory.send(
+                        request.response(),
+                        call.user(),
+                        call.representation(),
+                        answer.code(),
+                        answer.body(),
+                        answer.warnings())));
   }
 
   private Future<Answer> runVerb(
@@ -419,13 +416,12 @@ public final class ResourceApi {
         request,
         reading
             .namespaces(kinds.values())
-            .map(
-                names -> {
-                  ObjectNode answer = JsonNodeFactory.instance.objectNode();
-                  ArrayNode array = answer.putArray("namespaces");
-                  names.forEach(array::add);
-                  return answer;
-                }));
+            .map(names -> {
+              ObjectNode answer = JsonNodeFactory.instance.objectNode();
+              ArrayNode array = answer.putArray("namespaces");
+              names.forEach(array::add);
+              return answer;
+            }));
   }
 
   private void events(HttpServerRequest request, ApiPath path) {
@@ -449,20 +445,13 @@ public final class ResourceApi {
         .subscribe()
         .with(
             answer ->
-                context.runOnContext(
-                    _ ->
-                        ResponseWriter.write(
-                            vertx,
-                            request.response(),
-                            Representation.JSON,
-                            200,
-                            answer,
-                            List.of())),
+                context.runOnContext(_ ->
+                    ResponseWriter.write(
+                        vertx, request.response(), Representation.JSON, 200, answer, List.of())),
             failure ->
-                context.runOnContext(
-                    _ ->
-                        ResponseWriter.failure(
-                            request.response(), Representation.JSON, explain(request, failure))));
+                context.runOnContext(_ ->
+                    ResponseWriter.failure(
+                        request.response(), Representation.JSON, explain(request, failure))));
   }
 
   /** Anybody may ask, so each document is built once, off the event loop. */
@@ -470,10 +459,9 @@ public final class ResourceApi {
     vertx
         .executeBlocking(() -> documents.computeIfAbsent(request.path(), this::buildOpenApi), false)
         .onSuccess(text -> ResponseWriter.writeText(request.response(), 200, text))
-        .onFailure(
-            failure ->
-                ResponseWriter.failure(
-                    request.response(), Representation.JSON, explain(request, failure)));
+        .onFailure(failure ->
+            ResponseWriter.failure(
+                request.response(), Representation.JSON, explain(request, failure)));
   }
 
   private Buffer buildOpenApi(String address) {

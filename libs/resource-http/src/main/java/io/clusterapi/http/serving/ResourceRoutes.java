@@ -139,12 +139,11 @@ public class ResourceRoutes {
             if (!request.method().equals(HttpMethod.GET)) {
               indicators
                   .delays()
-                  .forEach(
-                      why ->
-                          ResponseWriter.warn(
-                              request.response(),
-                              "%s is not healthy, so this change may be delayed. %s"
-                                  .formatted(service.name(), why)));
+                  .forEach(why ->
+                      ResponseWriter.warn(
+                          request.response(),
+                          "%s is not healthy, so this change may be delayed. %s"
+                              .formatted(service.name(), why)));
             }
             api.handle(request);
           }
@@ -178,21 +177,20 @@ public class ResourceRoutes {
         }) {
       router
           .route(path)
-          .handler(
-              context -> {
-                if (stopping && context.request().version() != HttpVersion.HTTP_2) {
-                  // A caller's pooled connections would still lead here when this process ends.
-                  context.response().putHeader("Connection", "close");
-                }
-                if (tls.admits(context.request())) {
-                  (needsLeader.test(context.request()) ? viaLeader : own).handle(context.request());
-                } else {
-                  ResponseWriter.failure(
-                      context.response(),
-                      Representation.JSON,
-                      ApiFailure.unknownService("capi.internal.tls.*"));
-                }
-              });
+          .handler(context -> {
+            if (stopping && context.request().version() != HttpVersion.HTTP_2) {
+              // A caller's pooled connections would still lead here when this process ends.
+              context.response().putHeader("Connection", "close");
+            }
+            if (tls.admits(context.request())) {
+              (needsLeader.test(context.request()) ? viaLeader : own).handle(context.request());
+            } else {
+              ResponseWriter.failure(
+                  context.response(),
+                  Representation.JSON,
+                  ApiFailure.unknownService("capi.internal.tls.*"));
+            }
+          });
     }
   }
 }

@@ -25,14 +25,13 @@ final class ScaleHandler {
 
   Uni<Answer> get(Call call) {
     return call.findIn(store)
-        .map(
-            found ->
-                Answer.ok(
-                    scale(
-                        call.kind(),
-                        found
-                            .orElseThrow(() -> ApiFailure.notFound(call.kind(), call.name()))
-                            .object())));
+        .map(found ->
+            Answer.ok(
+                scale(
+                    call.kind(),
+                    found
+                        .orElseThrow(() -> ApiFailure.notFound(call.kind(), call.name()))
+                        .object())));
   }
 
   Uni<Answer> replace(Call call, byte[] body) {

@@ -168,42 +168,39 @@ final class WatchStream implements Flow.Subscriber<ResourceChange> {
 
   @Override
   public void onSubscribe(Flow.Subscription given) {
-    context.runOnContext(
-        _ -> {
-          subscription = given;
-          if (ended) {
-            given.cancel();
-          } else {
-            given.request(1);
-          }
-        });
+    context.runOnContext(_ -> {
+      subscription = given;
+      if (ended) {
+        given.cancel();
+      } else {
+        given.request(1);
+      }
+    });
   }
 
   @Override
   public void onNext(ResourceChange change) {
-    context.runOnContext(
-        _ -> {
-          if (ended) {
-            return;
-          }
-          try {
-            emit(change);
-          } catch (RuntimeException e) {
-            fail(Failures.of(e));
-            return;
-          }
-          bookmark.told(change.resource().revision());
-          if (response.writeQueueFull()) {
-            held = true;
-            response.drainHandler(
-                _ -> {
-                  held = false;
-                  subscription.request(1);
-                });
-          } else {
-            subscription.request(1);
-          }
+    context.runOnContext(_ -> {
+      if (ended) {
+        return;
+      }
+      try {
+        emit(change);
+      } catch (RuntimeException e) {
+        fail(Failures.of(e));
+        return;
+      }
+      bookmark.told(change.resource().revision());
+      if (response.writeQueueFull()) {
+        held = true;
+        response.drainHandler(_ -> {
+          held = false;
+          subscription.request(1);
         });
+      } else {
+        subscription.request(1);
+      }
+    });
   }
 
   @Override

@@ -138,10 +138,8 @@ public final class WriteHandler {
   Uni<Answer> apply(Call call, ObjectNode sent) {
     String manager =
         call.explicitManager()
-            .orElseThrow(
-                () ->
-                    ApiFailure.badRequest(
-                        "fieldManager: Required value: is required for apply patch"));
+            .orElseThrow(() ->
+                ApiFailure.badRequest("fieldManager: Required value: is required for apply patch"));
     Metadata.matchPath(call, sent);
     if (!sent.path("metadata").path("managedFields").isEmpty()) {
       throw ApiFailure.badRequest("metadata.managedFields must be nil");
@@ -162,25 +160,24 @@ public final class WriteHandler {
         PATCH_ATTEMPTS,
         () ->
             call.findIn(store)
-                .chain(
-                    found -> {
-                      if (found.filter(call::sees).isEmpty()) {
-                        return applyNew(call, applied, manager, uid);
-                      }
-                      ObjectNode live = found.get().object();
-                      Metadata.checkPreconditions(call.kind(), live, version, uid);
-                      ObjectNode merged =
-                          ownership(call)
-                              .apply(live, applied, manager, subresource, force, clock.instant());
-                      if (!call.isOfService()) {
-                        PendingDeletions.unmark(merged);
-                      }
-                      return update(
-                          call,
-                          found.get(),
-                          onlyOwnPart(call, live, merged),
-                          note(ApiReason.Applied, call));
-                    }));
+                .chain(found -> {
+                  if (found.filter(call::sees).isEmpty()) {
+                    return applyNew(call, applied, manager, uid);
+                  }
+                  ObjectNode live = found.get().object();
+                  Metadata.checkPreconditions(call.kind(), live, version, uid);
+                  ObjectNode merged =
+                      ownership(call)
+                          .apply(live, applied, manager, subresource, force, clock.instant());
+                  if (!call.isOfService()) {
+                    PendingDeletions.unmark(merged);
+                  }
+                  return update(
+                      call,
+                      found.get(),
+                      onlyOwnPart(call, live, merged),
+                      note(ApiReason.Applied, call));
+                }));
   }
 
   private Uni<Answer> applyNew(Call call, ObjectNode applied, String manager, String uid) {
@@ -204,11 +201,10 @@ public final class WriteHandler {
         attempts,
         () ->
             call.findIn(store)
-                .map(
-                    found ->
-                        found
-                            .filter(call::sees)
-                            .orElseThrow(() -> ApiFailure.notFound(call.kind(), call.name())))
+                .map(found ->
+                    found
+                        .filter(call::sees)
+                        .orElseThrow(() -> ApiFailure.notFound(call.kind(), call.name())))
                 .chain(found -> update(call, found, change.next(found.object()), note)));
   }
 
@@ -310,10 +306,9 @@ public final class WriteHandler {
     }
     return completeAndAdmit(call, object, Optional.empty())
         .call(admitted -> checkLevel(kind, admitted.object(), Optional.empty()))
-        .chain(
-            admitted ->
-                withinQuota(
-                    call, admitted, Optional.empty(), () -> insertAdmitted(call, admitted, note)));
+        .chain(admitted ->
+            withinQuota(
+                call, admitted, Optional.empty(), () -> insertAdmitted(call, admitted, note)));
   }
 
   private Uni<Answer> insertAdmitted(Call call, Admitted admitted, Note note) {
@@ -364,15 +359,13 @@ public final class WriteHandler {
     Optional<ObjectNode> existing = Optional.of(found.object());
     return completeAndAdmit(call, next, existing)
         .onFailure(AdmissionRefused.class)
-        .recoverWithUni(
-            refused ->
-                ForcedReplacement.reject(
-                    call, refused, () -> completeAndAdmit(call, next, Optional.empty())))
+        .recoverWithUni(refused ->
+            ForcedReplacement.reject(
+                call, refused, () -> completeAndAdmit(call, next, Optional.empty())))
         .call(admitted -> checkLevel(kind, admitted.object(), existing))
-        .chain(
-            admitted ->
-                withinQuota(
-                    call, admitted, existing, () -> replaceAdmitted(call, found, admitted, notes)));
+        .chain(admitted ->
+            withinQuota(
+                call, admitted, existing, () -> replaceAdmitted(call, found, admitted, notes)));
   }
 
   private Uni<Answer> replaceAdmitted(
@@ -439,16 +432,15 @@ public final class WriteHandler {
     }
     return store
         .readFeatureLevel()
-        .invoke(
-            level -> {
-              if (level < feature.level()) {
-                throw ApiFailure.forbidden(
-                    kind.group(),
-                    kind.plural(),
-                    Metadata.text(object, "name"),
-                    new LevelTooLow(feature, level).getMessage());
-              }
-            });
+        .invoke(level -> {
+          if (level < feature.level()) {
+            throw ApiFailure.forbidden(
+                kind.group(),
+                kind.plural(),
+                Metadata.text(object, "name"),
+                new LevelTooLow(feature, level).getMessage());
+          }
+        });
   }
 
   private Answer answer(Call call, int code, ObjectNode stored, List<String> warnings) {

@@ -90,23 +90,21 @@ public class InternalTls implements HealthIndicator {
   /** A client for calls to other services. It shows the certificate of this one. */
   public HttpClient client(Vertx vertx, HttpClientOptions options, PoolOptions pool) {
     HttpClientOptions own = new HttpClientOptions(options);
-    files.ifPresent(
-        identity ->
-            own.setSsl(true)
-                .setKeyCertOptions(KeyCertOptions.wrap(identity.keys()))
-                .setTrustOptions(TrustOptions.wrap(identity.trust())));
+    files.ifPresent(identity ->
+        own.setSsl(true)
+            .setKeyCertOptions(KeyCertOptions.wrap(identity.keys()))
+            .setTrustOptions(TrustOptions.wrap(identity.trust())));
     return vertx.createHttpClient(own, pool);
   }
 
   /** Makes a server of the service speak TLS. A caller may show a certificate. */
   public void serve(HttpServerOptions options) {
-    files.ifPresent(
-        identity ->
-            options
-                .setSsl(true)
-                .setKeyCertOptions(KeyCertOptions.wrap(identity.keys()))
-                .setTrustOptions(TrustOptions.wrap(identity.trust()))
-                .setClientAuth(ClientAuth.REQUEST));
+    files.ifPresent(identity ->
+        options
+            .setSsl(true)
+            .setKeyCertOptions(KeyCertOptions.wrap(identity.keys()))
+            .setTrustOptions(TrustOptions.wrap(identity.trust()))
+            .setClientAuth(ClientAuth.REQUEST));
   }
 
   /** Whether the caller is a service of the installation, as far as certificates tell. */

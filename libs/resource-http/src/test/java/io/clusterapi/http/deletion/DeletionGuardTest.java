@@ -380,11 +380,10 @@ class DeletionGuardTest {
   private StoredResource delete(StoredResource object) {
     return guard
         .prepare(object, "eve", false)
-        .chain(
-            last ->
-                RetainedTemplates.isRetained(last)
-                    ? store.replace(object, last.object(), List.of())
-                    : store.delete(last, List.of()))
+        .chain(last ->
+            RetainedTemplates.isRetained(last)
+                ? store.replace(object, last.object(), List.of())
+                : store.delete(last, List.of()))
         .await()
         .indefinitely();
   }

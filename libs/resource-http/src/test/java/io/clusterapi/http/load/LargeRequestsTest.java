@@ -77,8 +77,7 @@ class LargeRequestsTest {
     LargeRequests impatient = new LargeRequests(vertx, Duration.ofMillis(1));
     Future<Void> running = impatient.run("a", LARGE_BODY, _ -> first.future());
 
-    Throwable failure =
-        catchThrowable(() -> join(impatient.run("b", LARGE_BODY, _ -> note("b"))));
+    Throwable failure = catchThrowable(() -> join(impatient.run("b", LARGE_BODY, _ -> note("b"))));
     first.complete();
     join(running);
     join(impatient.run("c", LARGE_BODY, _ -> note("c")));

@@ -65,9 +65,8 @@ class HttpClientsTest {
               .requestHandler(request -> request.response().setChunked(true).write("a"))
               .listen(0, "127.0.0.1")
               .map(server -> URI.create("http://127.0.0.1:" + server.actualPort()))
-              .compose(
-                  address ->
-                      client.send(client.prepare(HttpMethod.GET, address).setTimeout(300), null));
+              .compose(address ->
+                  client.send(client.prepare(HttpMethod.GET, address).setTimeout(300), null));
 
       assertThat(answer.toCompletionStage())
           .failsWithin(PATIENCE)

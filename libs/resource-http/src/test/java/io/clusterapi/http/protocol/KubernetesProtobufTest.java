@@ -21,22 +21,20 @@ class KubernetesProtobufTest {
   @Test
   void ownersAreRead() throws IOException {
     byte[] owner =
-        message(
-            out -> {
-              out.writeString(1, "Cluster");
-              out.writeString(3, "demo");
-              out.writeString(4, "uid-1");
-              out.writeString(5, "cluster.x-k8s.io/v1beta2");
-              out.writeBool(6, true);
-              out.writeBool(7, false);
-            });
+        message(out -> {
+          out.writeString(1, "Cluster");
+          out.writeString(3, "demo");
+          out.writeString(4, "uid-1");
+          out.writeString(5, "cluster.x-k8s.io/v1beta2");
+          out.writeBool(6, true);
+          out.writeBool(7, false);
+        });
     byte[] metadata =
-        message(
-            out -> {
-              out.writeString(1, "s");
-              out.writeByteArray(13, owner);
-              out.writeString(15, "");
-            });
+        message(out -> {
+          out.writeString(1, "s");
+          out.writeByteArray(13, owner);
+          out.writeString(15, "");
+        });
     byte[] secret = message(out -> out.writeByteArray(1, metadata));
 
     assertThat(KubernetesProtobuf.decode(sent("Secret", secret)))
@@ -70,17 +68,15 @@ class KubernetesProtobufTest {
 
   private static byte[] sent(String kind, byte[] object) throws IOException {
     byte[] type =
-        message(
-            out -> {
-              out.writeString(1, "v1");
-              out.writeString(2, kind);
-            });
-    return message(
-        out -> {
-          out.writeRawBytes(new byte[] {'k', '8', 's', 0});
-          out.writeByteArray(1, type);
-          out.writeByteArray(2, object);
+        message(out -> {
+          out.writeString(1, "v1");
+          out.writeString(2, kind);
         });
+    return message(out -> {
+      out.writeRawBytes(new byte[] {'k', '8', 's', 0});
+      out.writeByteArray(1, type);
+      out.writeByteArray(2, object);
+    });
   }
 
   private static byte[] message(Fields fields) throws IOException {

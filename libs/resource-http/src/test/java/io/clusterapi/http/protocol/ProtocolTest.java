@@ -140,11 +140,10 @@ class ProtocolTest {
 
   @Test
   void aJsonPatchWhoseTestFailsDoesNotQuoteTheObject() {
-    assertThatThrownBy(
-            () ->
-                Patches.json(
-                    tree("{\"data\":{\"k\":\"c2VjcmV0\"}}"),
-                    tree("[{\"op\":\"test\",\"path\":\"/data/k\",\"value\":\"x\"}]")))
+    assertThatThrownBy(() ->
+            Patches.json(
+                tree("{\"data\":{\"k\":\"c2VjcmV0\"}}"),
+                tree("[{\"op\":\"test\",\"path\":\"/data/k\",\"value\":\"x\"}]")))
         .isInstanceOf(ApiFailure.class)
         .hasMessageNotContaining("c2VjcmV0");
   }

@@ -61,12 +61,11 @@ public final class ApiServer implements AutoCloseable {
     server =
         vertx
             .createHttpServer()
-            .requestHandler(
-                request -> {
-                  // As Quarkus hands them over.
-                  request.pause();
-                  api.handle(request);
-                })
+            .requestHandler(request -> {
+              // As Quarkus hands them over.
+              request.pause();
+              api.handle(request);
+            })
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()

@@ -68,17 +68,16 @@ class EventLinesTest {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
     CompletableFuture<Buffer> large =
-        Background.supply(
-            () ->
-                line(
-                    Representation.JSON,
-                    "MODIFIED",
-                    7,
-                    "large",
-                    () -> {
-                      begun.countDown();
-                      awaited(goOn);
-                    }));
+        Background.supply(() ->
+            line(
+                Representation.JSON,
+                "MODIFIED",
+                7,
+                "large",
+                () -> {
+                  begun.countDown();
+                  awaited(goOn);
+                }));
     assertThat(begun.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     CompletableFuture<Buffer> other =
         Background.supply(() -> line(Representation.JSON, "MODIFIED", 8, "other"));
@@ -111,16 +110,15 @@ class EventLinesTest {
 
   @Test
   void aLineThatCouldNotBeMadeIsTriedAgain() {
-    assertThatThrownBy(
-            () ->
-                line(
-                    Representation.JSON,
-                    "MODIFIED",
-                    7,
-                    "text",
-                    () -> {
-                      throw new IllegalStateException("not convertible");
-                    }))
+    assertThatThrownBy(() ->
+            line(
+                Representation.JSON,
+                "MODIFIED",
+                7,
+                "text",
+                () -> {
+                  throw new IllegalStateException("not convertible");
+                }))
         .hasMessage("not convertible");
     assertThat(line(Representation.JSON, "MODIFIED", 7, "text").toString()).contains("text");
   }

@@ -32,7 +32,8 @@ class GitOpsWritesTest extends OnApiServer {
     merge(
         CLUSTER + "?fieldManager=kubectl-patch",
         """
-        {"metadata":{"labels":{"ring":"canary"},"annotations":{"note":"x"}},"spec":{"paused":true}}""");
+        {"metadata":{"labels":{"ring":"canary"},"annotations":{"note":"x"}},"spec":{"paused":true}}\
+        """);
 
     assertThat(takeOver()).isTrue();
     JsonNode after = apply(CLUSTER + FLUX, cluster("")).body();
@@ -90,7 +91,8 @@ class GitOpsWritesTest extends OnApiServer {
         """
         {"apiVersion":"controlplane.cluster.x-k8s.io/v1beta2","kind":"KubeadmControlPlane",
          "spec":{"replicas":1,"version":"v1.35.0","machineTemplate":{"spec":{"infrastructureRef":
-           {"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachineTemplate","name":"t"}}}}}""";
+           {"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachineTemplate","name":"t"}}}}}\
+        """;
     assertThat(apply(path + FLUX, manifest).code()).isEqualTo(201);
     String even = manifest.replace(":1,", ":2,");
 
@@ -105,7 +107,8 @@ class GitOpsWritesTest extends OnApiServer {
     String manifest =
         """
         {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"AWSCluster",
-         "spec":{"region":"eu-west-1","controlPlaneEndpoint":{"host":"one.example","port":6443}}}""";
+         "spec":{"region":"eu-west-1","controlPlaneEndpoint":{"host":"one.example","port":6443}}}\
+        """;
     apply(path + FLUX, manifest);
 
     assertNotForced(
@@ -118,7 +121,8 @@ class GitOpsWritesTest extends OnApiServer {
     String manifest =
         """
         {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"AWSMachineTemplate",
-         "spec":{"template":{"spec":{"instanceType":"t3.large"}}}}""";
+         "spec":{"template":{"spec":{"instanceType":"t3.large"}}}}\
+        """;
     apply(path + FLUX, manifest);
 
     assertThat(apply(path + DRY_RUN, manifest.replace("t3.", "m5.")).code()).isEqualTo(422);
@@ -178,9 +182,10 @@ class GitOpsWritesTest extends OnApiServer {
 
   private static String cluster(String metadata) {
     return """
-        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"demo"%s},
-         "spec":{"infrastructureRef":
-           {"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"demo"}}}"""
+    {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"demo"%s},
+     "spec":{"infrastructureRef":
+       {"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"demo"}}}\
+    """
         .formatted(metadata.isEmpty() ? "" : "," + metadata);
   }
 }

@@ -80,7 +80,8 @@ class GrowthLimitsTest extends OnApiServer {
             """
             {"op":"copy","from":"","path":"/whole"},
             {"op":"move","from":"/whole","path":""},
-            {"op":"copy","from":"/spec/clusterName","path":"/metadata/labels/copied"}""");
+            {"op":"copy","from":"/spec/clusterName","path":"/metadata/labels/copied"}\
+            """);
 
     assertThat(reply.text("metadata", "labels", "copied")).isEqualTo("demo");
     assertThat(jsonPatch("{\"op\":\"remove\",\"path\":\"\"}").code()).isEqualTo(422);
@@ -101,11 +102,10 @@ class GrowthLimitsTest extends OnApiServer {
                 send("PATCH", MD, json, "Content-Type", WriteHandler.STRATEGIC_PATCH),
                 apply(MD + "?fieldManager=m", json),
                 send("DELETE", MD, json)))
-        .allSatisfy(
-            reply -> {
-              assertThat(reply.code()).isEqualTo(413);
-              assertThat(reply.text("message")).contains("more than 64000 values", "spec.a");
-            });
+        .allSatisfy(reply -> {
+          assertThat(reply.code()).isEqualTo(413);
+          assertThat(reply.text("message")).contains("more than 64000 values", "spec.a");
+        });
   }
 
   @Test

@@ -92,13 +92,12 @@ public final class InMemoryStore implements ResourceStore, EventLog {
   @Override
   public Uni<Map<String, StoredResource>> find(Kind kind, String namespace, Set<String> names) {
     return Uni.createFrom()
-        .item(
-            () -> {
-              Map<String, StoredResource> found = new TreeMap<>();
-              names.forEach(
-                  name -> lookUp(kind, namespace, name).ifPresent(there -> found.put(name, there)));
-              return found;
-            });
+        .item(() -> {
+          Map<String, StoredResource> found = new TreeMap<>();
+          names.forEach(
+              name -> lookUp(kind, namespace, name).ifPresent(there -> found.put(name, there)));
+          return found;
+        });
   }
 
   private synchronized Optional<StoredResource> lookUp(Kind kind, String namespace, String name) {
@@ -115,12 +114,11 @@ public final class InMemoryStore implements ResourceStore, EventLog {
   @Override
   public Uni<TextPage> listText(ResourceQuery query) {
     return list(query)
-        .map(
-            page ->
-                new TextPage(
-                    page.items().stream().map(item -> item.object().toString()).toList(),
-                    page.revision(),
-                    page.next()));
+        .map(page ->
+            new TextPage(
+                page.items().stream().map(item -> item.object().toString()).toList(),
+                page.revision(),
+                page.next()));
   }
 
   /** A part has two objects, so that most lists have several. */
@@ -164,16 +162,14 @@ public final class InMemoryStore implements ResourceStore, EventLog {
         objects.values().stream()
             .filter(resource -> resource.kind().equals(query.kind()))
             .filter(resource -> query.namespace().map(resource.namespace()::equals).orElse(true))
-            .filter(
-                resource ->
-                    query
-                        .after()
-                        .map(
-                            position ->
-                                (resource.namespace() + "\0" + resource.name())
-                                        .compareTo(position.namespace() + "\0" + position.name())
-                                    > 0)
-                        .orElse(true))
+            .filter(resource ->
+                query
+                    .after()
+                    .map(position ->
+                        (resource.namespace() + "\0" + resource.name())
+                                .compareTo(position.namespace() + "\0" + position.name())
+                            > 0)
+                    .orElse(true))
             .sorted(order)
             .toList();
     if (query.limit() == 0 || all.size() <= query.limit()) {

@@ -252,8 +252,7 @@ class LargeListsTest {
     InputStream slow = open("heavy", "watch=1", JSON, "a");
     api.watches().endAll();
 
-    assertThat(lines(slow).reduce((_, later) -> later).orElseThrow())
-        .contains("\"ERROR\"", "410");
+    assertThat(lines(slow).reduce((_, later) -> later).orElseThrow()).contains("\"ERROR\"", "410");
   }
 
   private void fill(String namespace, int count, int bytes) {
@@ -263,7 +262,8 @@ class LargeListsTest {
           json_build_object('apiVersion', 'v1', 'kind', 'ConfigMap',
             'metadata', json_build_object('name', name, 'labels', json_build_object('third', mod(i, 3)::text)),
             'data', json_build_object('text', repeat('x', %d) || repeat(chr(10), 2)))
-        from generate_series(1, %d) i, concat('m-', to_char(i, 'FM0000')) name"""
+        from generate_series(1, %d) i, concat('m-', to_char(i, 'FM0000')) name\
+        """
             .formatted(namespace, bytes, count));
   }
 

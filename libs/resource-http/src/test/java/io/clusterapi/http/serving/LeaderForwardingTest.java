@@ -67,23 +67,21 @@ class LeaderForwardingTest {
   @Test
   void aRequestGoesToTheLeaderWithItsBodyAndTheAnswerComesBack() throws Exception {
     process.leader =
-        serve(
-            request ->
-                request
-                    .body()
-                    .onSuccess(
-                        body ->
-                            request
-                                .response()
-                                .setStatusCode(201)
-                                .putHeader("Warning", "299 - \"x\"")
-                                .end(
-                                    "%s %s %s %s"
-                                        .formatted(
-                                            request.method(),
-                                            request.uri(),
-                                            request.getHeader("Authorization"),
-                                            body))));
+        serve(request ->
+            request
+                .body()
+                .onSuccess(body ->
+                    request
+                        .response()
+                        .setStatusCode(201)
+                        .putHeader("Warning", "299 - \"x\"")
+                        .end(
+                            "%s %s %s %s"
+                                .formatted(
+                                    request.method(),
+                                    request.uri(),
+                                    request.getHeader("Authorization"),
+                                    body))));
     WholeAnswer answer = ask(HttpMethod.POST, "/apis/x?dryRun=All", Buffer.buffer("{}"));
     assertThat(answer.code()).isEqualTo(201);
     assertThat(answer.response().getHeader("Warning")).isEqualTo("299 - \"x\"");
@@ -94,11 +92,10 @@ class LeaderForwardingTest {
   void aWatchStandsBeforeItsFirstEvent() throws Exception {
     CompletableFuture<HttpServerRequest> watch = new CompletableFuture<>();
     process.leader =
-        serve(
-            request -> {
-              request.response().setChunked(true).writeHead();
-              watch.complete(request);
-            });
+        serve(request -> {
+          request.response().setChunked(true).writeHead();
+          watch.complete(request);
+        });
     HttpClientResponse answer =
         get(
             client
@@ -106,11 +103,10 @@ class LeaderForwardingTest {
                 .compose(request -> request.send().onSuccess(HttpClientResponse::pause)));
     assertThat(answer.statusCode()).isEqualTo(200);
     CompletableFuture<Buffer> event = new CompletableFuture<>();
-    vertx.runOnContext(
-        _ -> {
-          answer.handler(event::complete);
-          answer.resume();
-        });
+    vertx.runOnContext(_ -> {
+      answer.handler(event::complete);
+      answer.resume();
+    });
     watch.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).response().write("event");
     assertThat(event.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).hasToString("event");
   }
@@ -179,11 +175,10 @@ class LeaderForwardingTest {
   void aWatchAtALostLeaderEndsWhenAnotherProcessTakesOver() throws Exception {
     String successor = serve(_ -> {});
     process.leader =
-        serve(
-            request -> {
-              request.response().setChunked(true).write("event\n");
-              process.leader = successor;
-            });
+        serve(request -> {
+          request.response().setChunked(true).write("event\n");
+          process.leader = successor;
+        });
 
     assertThatThrownBy(() -> ask(HttpMethod.GET, "/apis/x?watch=true", null))
         .hasCauseInstanceOf(HttpClosedException.class);
@@ -203,20 +198,18 @@ class LeaderForwardingTest {
   void aQuietWatchOutlastsTheLimitForAnAnswer() throws Exception {
     answerWithin = Duration.ofSeconds(2);
     process.leader =
-        serve(
-            request -> {
-              request.response().setChunked(true).writeHead();
-              vertx.setTimer(2_500, _ -> request.response().end("event"));
-            });
+        serve(request -> {
+          request.response().setChunked(true).writeHead();
+          vertx.setTimer(2_500, _ -> request.response().end("event"));
+        });
 
     // On a busy machine, even the head may miss the limit.
     await()
         .pollDelay(Duration.ZERO)
         .pollInSameThread()
-        .untilAsserted(
-            () ->
-                assertThat(ask(HttpMethod.GET, "/apis/x?watch=true", null).body())
-                    .hasToString("event"));
+        .untilAsserted(() ->
+            assertThat(ask(HttpMethod.GET, "/apis/x?watch=true", null).body())
+                .hasToString("event"));
   }
 
   @Test

@@ -114,7 +114,8 @@ class ResourceDeletionTest extends OnApiServer {
     String manifest =
         """
         {"apiVersion":"infrastructure.cluster.x-k8s.io/v1beta2","kind":"AWSMachineTemplate",
-         "metadata":{"name":"t"},"spec":{"template":{"spec":{"instanceType":"t3.large"}}}}""";
+         "metadata":{"name":"t"},"spec":{"template":{"spec":{"instanceType":"t3.large"}}}}\
+        """;
     send("POST", DEPLOYMENTS, DEPLOYMENT);
     String version = send("POST", all, manifest).text("metadata", "resourceVersion");
     assertThat(send("POST", all, manifest).code()).isEqualTo(409);
@@ -160,7 +161,8 @@ class ResourceDeletionTest extends OnApiServer {
     String manifest =
         """
         {"apiVersion":"v1","kind":"Secret","data":{"clientSecret":"YQ=="},
-         "metadata":{"annotations":{"kubectl.kubernetes.io/last-applied-configuration":"{}"}}}""";
+         "metadata":{"annotations":{"kubectl.kubernetes.io/last-applied-configuration":"{}"}}}\
+        """;
     apply(path + "?fieldManager=git", manifest);
 
     for (Runnable cancel :

@@ -259,13 +259,12 @@ class WriteHandlerTest {
 
     assertThat(sentBack.warnings()).isEmpty();
     assertThat(List.of(sentBack.body(), applied, patched, replaced))
-        .extracting(
-            object ->
-                "%s %s %s"
-                    .formatted(
-                        object.at("/spec/replicas"),
-                        object.at("/spec/template/spec/colour").asText(),
-                        object.at("/spec/deletion/speed")))
+        .extracting(object ->
+            "%s %s %s"
+                .formatted(
+                    object.at("/spec/replicas"),
+                    object.at("/spec/template/spec/colour").asText(),
+                    object.at("/spec/deletion/speed")))
         .containsExactly("2 blue 3", "2 blue 3", "4 blue 3", "5 blue 3");
   }
 

@@ -18,11 +18,8 @@ public final class BootstrapEdits {
   public static List<String> findLate(ObjectNode object, Optional<ObjectNode> existing) {
     return existing
         .filter(old -> !Trees.text(old, "status.dataSecretName").isEmpty())
-        .filter(
-            old ->
-                Trees.at(old, "metadata.ownerReferences")
-                    .findValuesAsText("kind")
-                    .contains("Machine"))
+        .filter(old ->
+            Trees.at(old, "metadata.ownerReferences").findValuesAsText("kind").contains("Machine"))
         .map(old -> ChangedPaths.between(old.path("spec"), object.path("spec"), "spec"))
         .orElse(List.of());
   }

@@ -25,11 +25,10 @@ public final class ChangedPaths {
   /** Whether a path is one of the fields or below one. */
   public static boolean isIn(List<String> fields, String path) {
     return fields.stream()
-        .anyMatch(
-            field ->
-                path.startsWith(field)
-                    && (path.length() == field.length()
-                        || ".[".indexOf(path.charAt(field.length())) >= 0));
+        .anyMatch(field ->
+            path.startsWith(field)
+                && (path.length() == field.length()
+                    || ".[".indexOf(path.charAt(field.length())) >= 0));
   }
 
   private static void collect(JsonNode before, JsonNode after, String path, List<String> changed) {

@@ -121,10 +121,8 @@ public final class MetadataRules {
       Names.qualifiedName(label.getKey())
           .ifPresent(why -> problems.invalid(path, label.getKey(), why));
       Names.labelValue(label.getValue().asText())
-          .ifPresent(
-              why ->
-                  problems.invalid(
-                      path + "[" + label.getKey() + "]", label.getValue().asText(), why));
+          .ifPresent(why ->
+              problems.invalid(path + "[" + label.getKey() + "]", label.getValue().asText(), why));
       bytes += label.getKey().getBytes(StandardCharsets.UTF_8).length;
       bytes += label.getValue().asText().getBytes(StandardCharsets.UTF_8).length;
     }

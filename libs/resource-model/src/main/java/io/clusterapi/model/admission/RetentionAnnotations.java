@@ -17,11 +17,10 @@ final class RetentionAnnotations {
   static void warn(Kind kind, JsonNode annotations, Problems problems) {
     for (Map.Entry<String, JsonNode> annotation : annotations.properties()) {
       findAdvice(kind, annotation.getKey(), annotation.getValue().asText())
-          .ifPresent(
-              advice ->
-                  problems.warn(
-                      "metadata.annotations[%s] on this %s does not prevent the deletion of any cloud resource: %s"
-                          .formatted(annotation.getKey(), kind.kind(), advice)));
+          .ifPresent(advice ->
+              problems.warn(
+                  "metadata.annotations[%s] on this %s does not prevent the deletion of any cloud resource: %s"
+                      .formatted(annotation.getKey(), kind.kind(), advice)));
     }
   }
 

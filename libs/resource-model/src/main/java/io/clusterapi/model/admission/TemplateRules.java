@@ -11,16 +11,15 @@ public final class TemplateRules {
 
   public static void immutable(
       ObjectNode object, Optional<ObjectNode> existing, String path, Problems problems) {
-    existing.ifPresent(
-        old -> {
-          JsonNode before = Trees.at(old, path);
-          List<String> changed = ChangedPaths.between(before, Trees.at(object, path), path);
-          for (String field : changed) {
-            problems.forbidden(
-                field,
-                "templates are immutable; create a new template with a different name and reference it instead");
-          }
-        });
+    existing.ifPresent(old -> {
+      JsonNode before = Trees.at(old, path);
+      List<String> changed = ChangedPaths.between(before, Trees.at(object, path), path);
+      for (String field : changed) {
+        problems.forbidden(
+            field,
+            "templates are immutable; create a new template with a different name and reference it instead");
+      }
+    });
   }
 
   public static void metadata(ObjectNode object, Problems problems) {

@@ -43,10 +43,8 @@ public record CheckRule(
   public static List<CheckRule> forCluster(Map<String, String> labels, List<WorkloadCheck> checks) {
     return checks.stream()
         .filter(check -> LabelSelectors.matches(check.getSpec().clusterSelector, labels))
-        .flatMap(
-            check ->
-                IntStream.range(0, check.getSpec().rules.size())
-                    .mapToObj(index -> of(check, index)))
+        .flatMap(check ->
+            IntStream.range(0, check.getSpec().rules.size()).mapToObj(index -> of(check, index)))
         .toList();
   }
 

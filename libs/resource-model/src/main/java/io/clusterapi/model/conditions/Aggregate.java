@@ -64,10 +64,9 @@ public final class Aggregate {
     for (Source source : sources) {
       Condition condition =
           Conditions.get(source.conditions(), sourceType)
-              .orElseGet(
-                  () ->
-                      Conditions.notYetReported(
-                          sourceType, "Condition " + sourceType + " not yet reported"));
+              .orElseGet(() ->
+                  Conditions.notYetReported(
+                      sourceType, "Condition " + sourceType + " not yet reported"));
       reported.add(new Reported(source, condition, priority.apply(condition)));
     }
     Priority top =

@@ -19,11 +19,10 @@ final class AggregateMessage {
     // Informational messages are shown only if there are no others.
     List<Aggregate.Reported> shown =
         all.stream()
-            .filter(
-                reported ->
-                    top == Priority.INFO
-                        ? !reported.message().isEmpty()
-                        : reported.priority() != Priority.INFO)
+            .filter(reported ->
+                top == Priority.INFO
+                    ? !reported.message().isEmpty()
+                    : reported.priority() != Priority.INFO)
             .toList();
     Map<String, Map<String, Group>> byKind = new TreeMap<>();
     Map<String, Group> byMessage = new LinkedHashMap<>();

@@ -50,10 +50,9 @@ public final class Fault {
   public static Optional<Condition> ofMachines(Stream<Source> machines) {
     List<Source> broken =
         machines
-            .filter(
-                machine ->
-                    Conditions.has(machine.conditions(), TYPE)
-                        && !Conditions.reason(machine.conditions(), TYPE).equals(KIND_NOT_SERVED))
+            .filter(machine ->
+                Conditions.has(machine.conditions(), TYPE)
+                    && !Conditions.reason(machine.conditions(), TYPE).equals(KIND_NOT_SERVED))
             .sorted(Comparator.comparing(Source::name))
             .toList();
     if (broken.isEmpty()) {

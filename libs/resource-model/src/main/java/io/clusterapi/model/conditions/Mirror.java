@@ -40,12 +40,11 @@ public final class Mirror {
   public Condition condition(String targetType, List<Condition> sourceConditions) {
     Condition source =
         Conditions.get(sourceConditions, sourceType)
-            .orElseGet(
-                () ->
-                    fallback != null
-                        ? fallback
-                        : Conditions.notYetReported(
-                            sourceType, "Condition " + sourceType + " not yet reported"));
+            .orElseGet(() ->
+                fallback != null
+                    ? fallback
+                    : Conditions.notYetReported(
+                        sourceType, "Condition " + sourceType + " not yet reported"));
     Condition mirrored =
         Conditions.of(targetType, source.getStatus(), source.getReason(), source.getMessage());
     mirrored.setLastTransitionTime(source.getLastTransitionTime());

@@ -73,13 +73,12 @@ public final class Reconciling {
   public static List<Condition> whilePaused(List<Condition> conditions, Instant now) {
     return Conditions.get(conditions, TYPE)
         .filter(sum -> sum.getReason().equals(AS_DECLARED))
-        .map(
-            sum ->
-                Conditions.set(
-                    conditions,
-                    Conditions.of(TYPE, false, "Paused", ""),
-                    sum.getObservedGeneration(),
-                    now))
+        .map(sum ->
+            Conditions.set(
+                conditions,
+                Conditions.of(TYPE, false, "Paused", ""),
+                sum.getObservedGeneration(),
+                now))
         .orElse(conditions);
   }
 

@@ -33,10 +33,9 @@ public final class Stalled {
   /** The stall of an owner. An outdated Machine says nothing about a corrected spec. */
   public static Optional<Condition> ofMachines(Stream<Source> machines) {
     return Fault.ofMachines(
-            machines.filter(
-                machine ->
-                    Conditions.isTrue(machine.conditions(), TYPE)
-                        && !Conditions.isFalse(machine.conditions(), "UpToDate")))
+            machines.filter(machine ->
+                Conditions.isTrue(machine.conditions(), TYPE)
+                    && !Conditions.isFalse(machine.conditions(), "UpToDate")))
         .map(fault -> of(MACHINE_REFUSED, fault.getMessage()));
   }
 }

@@ -107,11 +107,10 @@ public final class Summary {
       Condition condition =
           Conditions.get(conditions, type)
               .map(own -> overrides.getOrDefault(type, own))
-              .orElseGet(
-                  () ->
-                      ignoredIfMissing.contains(type)
-                          ? null
-                          : Conditions.notYetReported(type, "Condition not yet reported"));
+              .orElseGet(() ->
+                  ignoredIfMissing.contains(type)
+                      ? null
+                      : Conditions.notYetReported(type, "Condition not yet reported"));
       if (condition != null) {
         inScope.add(condition);
       }

@@ -29,11 +29,10 @@ final class Arguments {
     Map<String, JsonNode> sorted = new TreeMap<>();
     value.properties().forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
     ArrayNode list = JsonNodeFactory.instance.arrayNode();
-    sorted.forEach(
-        (name, argument) -> {
-          ObjectNode entry = list.addObject().put("name", name);
-          entry.set("value", argument);
-        });
+    sorted.forEach((name, argument) -> {
+      ObjectNode entry = list.addObject().put("name", name);
+      entry.set("value", argument);
+    });
     return list;
   }
 

@@ -63,15 +63,14 @@ public final class ClusterConversion {
     Map<String, JsonNode> sorted = new TreeMap<>();
     value.properties().forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
     ArrayNode list = JsonNodeFactory.instance.arrayNode();
-    sorted.forEach(
-        (name, domain) -> {
-          if (Trees.present(domain) != null && (!domain.isObject() || domain.has("name"))) {
-            throw scope.refuse(
-                "failureDomains." + name, "must be an object with controlPlane and attributes");
-          }
-          ObjectNode element = list.addObject().put("name", name);
-          domain.properties().forEach(entry -> element.set(entry.getKey(), entry.getValue()));
-        });
+    sorted.forEach((name, domain) -> {
+      if (Trees.present(domain) != null && (!domain.isObject() || domain.has("name"))) {
+        throw scope.refuse(
+            "failureDomains." + name, "must be an object with controlPlane and attributes");
+      }
+      ObjectNode element = list.addObject().put("name", name);
+      domain.properties().forEach(entry -> element.set(entry.getKey(), entry.getValue()));
+    });
     return list;
   }
 

@@ -29,11 +29,8 @@ public final class Conversion {
     all.addAll(ClusterResourceSetConversion.PAIRS);
     ProviderCatalog.implementing(ProviderConversions.class)
         .forEach(provider -> all.addAll(provider.versionPairs()));
-    all.forEach(
-        pair ->
-            PAIRS
-                .computeIfAbsent(key(pair.group(), pair.kind()), _ -> new ArrayList<>())
-                .add(pair));
+    all.forEach(pair ->
+        PAIRS.computeIfAbsent(key(pair.group(), pair.kind()), _ -> new ArrayList<>()).add(pair));
   }
 
   private Conversion() {}

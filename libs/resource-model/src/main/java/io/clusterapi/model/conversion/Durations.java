@@ -35,12 +35,11 @@ public final class Durations {
    */
   public static Optional<Integer> parse(String text) {
     return GoDuration.seconds(GoDuration.withDaysAsHours(text))
-        .map(
-            seconds ->
-                seconds
-                    .min(BigDecimal.valueOf(Integer.MAX_VALUE))
-                    .max(BigDecimal.valueOf(Integer.MIN_VALUE))
-                    .intValue());
+        .map(seconds ->
+            seconds
+                .min(BigDecimal.valueOf(Integer.MAX_VALUE))
+                .max(BigDecimal.valueOf(Integer.MIN_VALUE))
+                .intValue());
   }
 
   /** Writes a duration like Go: {@code 1h0m0s}, {@code 5m0s}, {@code 10s}. */

@@ -103,9 +103,7 @@ final class KubeadmConfigConversion {
                 "discovery.file",
                 "discovery",
                 "patches")),
-        each(
-            "diskSetup.partitions",
-            special(KubeadmConfigConversion::layoutOrPartitions, _ -> {})),
+        each("diskSetup.partitions", special(KubeadmConfigConversion::layoutOrPartitions, _ -> {})),
         dropIfEmpty(
             "clusterConfiguration",
             "initConfiguration",

@@ -79,15 +79,13 @@ final class OlderConditions {
   /** Copies a condition under v1beta1's type and reasons; reasons without a translation stay. */
   OlderConditions same(String type, String source, Map<String, Reason> reasons) {
     current(source)
-        .ifPresent(
-            found -> {
-              Reason reason =
-                  reasons.getOrDefault(
-                      found.path("reason").asText(), Reason.problem(found.path("reason").asText()));
-              String status =
-                  reason.status() == null ? found.path("status").asText() : reason.status();
-              add(type, status, reason, found.path("message").asText(), found);
-            });
+        .ifPresent(found -> {
+          Reason reason =
+              reasons.getOrDefault(
+                  found.path("reason").asText(), Reason.problem(found.path("reason").asText()));
+          String status = reason.status() == null ? found.path("status").asText() : reason.status();
+          add(type, status, reason, found.path("message").asText(), found);
+        });
     return this;
   }
 
@@ -143,17 +141,16 @@ final class OlderConditions {
     }
     parts.stream()
         .min(Comparator.comparingInt(OlderConditions::priority))
-        .ifPresent(
-            worst -> {
-              ObjectNode ready = worst.deepCopy().put("type", "Ready");
-              if (worst.path("status").asText().equals(TRUE)) {
-                parts.stream()
-                    .map(one -> one.path("lastTransitionTime").asText())
-                    .max(Comparator.naturalOrder())
-                    .ifPresent(last -> ready.put("lastTransitionTime", last));
-              }
-              conditions.add(ready);
-            });
+        .ifPresent(worst -> {
+          ObjectNode ready = worst.deepCopy().put("type", "Ready");
+          if (worst.path("status").asText().equals(TRUE)) {
+            parts.stream()
+                .map(one -> one.path("lastTransitionTime").asText())
+                .max(Comparator.naturalOrder())
+                .ifPresent(last -> ready.put("lastTransitionTime", last));
+          }
+          conditions.add(ready);
+        });
     return this;
   }
 

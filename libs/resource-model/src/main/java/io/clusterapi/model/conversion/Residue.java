@@ -85,11 +85,10 @@ final class Residue {
   Residue withoutAddedNamespaces(String namespace) {
     return new Residue(
         entries.stream()
-            .filter(
-                entry ->
-                    entry.value() != null
-                        || !"namespace".equals(entry.path().last().getMatchingProperty())
-                        || !entry.found().asText().equals(namespace))
+            .filter(entry ->
+                entry.value() != null
+                    || !"namespace".equals(entry.path().last().getMatchingProperty())
+                    || !entry.found().asText().equals(namespace))
             .toList());
   }
 

@@ -45,12 +45,11 @@ public record VersionPair(
     Optional<Residue> residue = Residue.take(source, whole -> down(up(whole)));
     return residue
         .flatMap(kept -> asWritten(source, kept))
-        .orElseGet(
-            () -> {
-              ObjectNode result = down(source);
-              Residue.between(up(result), source).annotate(result);
-              return result;
-            });
+        .orElseGet(() -> {
+          ObjectNode result = down(source);
+          Residue.between(up(result), source).annotate(result);
+          return result;
+        });
   }
 
   /**

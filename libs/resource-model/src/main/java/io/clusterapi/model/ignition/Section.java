@@ -119,11 +119,10 @@ final class Section {
   /** The bytes of a text, or of a value with the tag {@code !!binary}. */
   Optional<byte[]> bytes(String key) {
     return text(key)
-        .map(
-            text ->
-                Tag.BINARY.equals(fields.get(key).getValueNode().getTag())
-                    ? Base64.getMimeDecoder().decode(text)
-                    : text.getBytes(StandardCharsets.UTF_8));
+        .map(text ->
+            Tag.BINARY.equals(fields.get(key).getValueNode().getTag())
+                ? Base64.getMimeDecoder().decode(text)
+                : text.getBytes(StandardCharsets.UTF_8));
   }
 
   Optional<Boolean> flag(String key) {

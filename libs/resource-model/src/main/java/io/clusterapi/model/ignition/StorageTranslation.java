@@ -92,11 +92,10 @@ final class StorageTranslation {
             "must be a whole number of MiB, GiB or TiB, such as 10GiB")
         .map(SIZE::matcher)
         .filter(Matcher::matches)
-        .map(
-            size ->
-                size.group(1) == null
-                    ? 0
-                    : Long.parseLong(size.group(1)) << (10 * "MGT".indexOf(size.group(2))));
+        .map(size ->
+            size.group(1) == null
+                ? 0
+                : Long.parseLong(size.group(1)) << (10 * "MGT".indexOf(size.group(2))));
   }
 
   private static void raid(Section raid, ObjectNode target) {

@@ -47,9 +47,8 @@ public final class Translation {
     Translation translation = new Translation(version3);
     translation
         .parse(text)
-        .ifPresent(
-            root ->
-                Section.read(root, "", found -> translation.add(found, strict), translation::root));
+        .ifPresent(root ->
+            Section.read(root, "", found -> translation.add(found, strict), translation::root));
     return translation;
   }
 
@@ -250,14 +249,11 @@ public final class Translation {
                   "download_user",
                   "download_password",
                   "machine_alias")
-              .forEach(
-                  key ->
-                      update
-                          .text(key)
-                          .ifPresent(
-                              value ->
-                                  settings.append(
-                                      key.toUpperCase(Locale.ROOT) + "=" + value + "\n")));
+              .forEach(key ->
+                  update
+                      .text(key)
+                      .ifPresent(value ->
+                          settings.append(key.toUpperCase(Locale.ROOT) + "=" + value + "\n")));
         });
     root.within("locksmith", locksmith -> locksmith(locksmith, settings));
     if (!settings.isEmpty()) {

@@ -55,10 +55,9 @@ public record HostAdoption(
   }
 
   public HostAdoption refuseAll(String why) {
-    return examine(
-        _ -> {
-          throw new Refused(why);
-        });
+    return examine(_ -> {
+      throw new Refused(why);
+    });
   }
 
   public HostAdoption withFates(Map<String, Fate> found) {

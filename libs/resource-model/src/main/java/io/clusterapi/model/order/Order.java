@@ -59,13 +59,12 @@ public record Order(HasMetadata object, String clusterName, String clusterUID) {
     }
     return cluster
         .filter(found -> clusterUID != null && !clusterUID.equals(found.uid()))
-        .map(
-            found ->
-                Progress.stalled(
-                    "WrongCluster",
-                    ("spec.clusterUID: does not match Cluster %s, which has the UID %s; use that UID if you"
-                            + " mean this Cluster")
-                        .formatted(clusterName, found.uid())));
+        .map(found ->
+            Progress.stalled(
+                "WrongCluster",
+                ("spec.clusterUID: does not match Cluster %s, which has the UID %s; use that UID if you"
+                        + " mean this Cluster")
+                    .formatted(clusterName, found.uid())));
   }
 
   /** The state of a held order, with the ways to release and to drop it. */
@@ -96,12 +95,11 @@ public record Order(HasMetadata object, String clusterName, String clusterUID) {
   public Optional<Progress> findRepeat(Collection<String> begun, String reason) {
     return Optional.of(object.getMetadata().getName())
         .filter(begun::contains)
-        .map(
-            name ->
-                Progress.stalled(
-                    reason,
-                    "metadata.name: %s %s has run before; choose another name to run it again"
-                        .formatted(object.getKind(), name)));
+        .map(name ->
+            Progress.stalled(
+                reason,
+                "metadata.name: %s %s has run before; choose another name to run it again"
+                    .formatted(object.getKind(), name)));
   }
 
   /** Waits for something that is missing while the order is new, and then refuses the order. */

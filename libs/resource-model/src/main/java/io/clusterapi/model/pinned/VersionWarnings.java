@@ -21,25 +21,23 @@ public final class VersionWarnings {
     // EKS versions have no patch number.
     return Optional.ofNullable(Semver.coerce(version))
         .filter(parsed -> BY_MINOR.compare(parsed, NEWEST) > 0)
-        .map(
-            _ ->
-                ("Kubernetes %s is newer than v%d.%d, the newest version known to this release; its"
-                        + " kubeadm and add-ons may not work, so try it on a test cluster first")
-                    .formatted(version, NEWEST.getMajor(), NEWEST.getMinor()));
+        .map(_ ->
+            ("Kubernetes %s is newer than v%d.%d, the newest version known to this release; its"
+                    + " kubeadm and add-ons may not work, so try it on a test cluster first")
+                .formatted(version, NEWEST.getMajor(), NEWEST.getMinor()));
   }
 
   /** The warning for the version that an object declares, unless it was declared before. */
   public static Optional<String> forObject(JsonNode object, Optional<? extends JsonNode> existing) {
     return findField(object.path("kind").asText())
-        .flatMap(
-            field -> {
-              String pointer = "/" + field.replace('.', '/');
-              JsonNode version = object.at(pointer);
-              return version.isTextual()
-                      && existing.filter(old -> old.at(pointer).equals(version)).isEmpty()
-                  ? forVersion(version.asText()).map(warning -> field + ": " + warning)
-                  : Optional.empty();
-            });
+        .flatMap(field -> {
+          String pointer = "/" + field.replace('.', '/');
+          JsonNode version = object.at(pointer);
+          return version.isTextual()
+                  && existing.filter(old -> old.at(pointer).equals(version)).isEmpty()
+              ? forVersion(version.asText()).map(warning -> field + ": " + warning)
+              : Optional.empty();
+        });
   }
 
   private static Optional<String> findField(String kind) {

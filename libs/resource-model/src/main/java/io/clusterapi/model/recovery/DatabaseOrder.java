@@ -47,28 +47,25 @@ public record DatabaseOrder(
     Map<String, DatabaseState> known = new TreeMap<>(silent);
     known.putAll(answers);
     Map<String, DatabaseOrder> orders = new TreeMap<>();
-    known.forEach(
-        (origin, held) -> {
-          if (held != null && held.phase() == Phase.Held) {
-            DatabaseOrder hold =
-                new DatabaseOrder(Step.Hold, held.finding(), Map.of(origin, held.own()), null);
-            answers.forEach(
-                (service, state) -> {
-                  if (state.mustFollow(origin, held.own())) {
-                    orders.putIfAbsent(service, hold);
-                  }
-                });
+    known.forEach((origin, held) -> {
+      if (held != null && held.phase() == Phase.Held) {
+        DatabaseOrder hold =
+            new DatabaseOrder(Step.Hold, held.finding(), Map.of(origin, held.own()), null);
+        answers.forEach((service, state) -> {
+          if (state.mustFollow(origin, held.own())) {
+            orders.putIfAbsent(service, hold);
           }
         });
+      }
+    });
     if (orders.isEmpty()
         && silent.isEmpty()
         && answers.values().stream().noneMatch(state -> state.check() == Check.Checking)) {
-      answers.forEach(
-          (service, state) -> {
-            if (state.check() == Check.Checked) {
-              orders.put(service, of(Step.Confirm));
-            }
-          });
+      answers.forEach((service, state) -> {
+        if (state.check() == Check.Checked) {
+          orders.put(service, of(Step.Confirm));
+        }
+      });
     }
     return orders;
   }

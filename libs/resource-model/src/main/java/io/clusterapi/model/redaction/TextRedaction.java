@@ -179,9 +179,7 @@ public final class TextRedaction {
         kept.add(line.substring(0, begin) + HIDDEN);
         inside = !line.contains("-----END ");
       } else if (line.contains("-----END ")) {
-        while (!inside
-            && !kept.isEmpty()
-            && BASE64_LINE.matcher(kept.getLast()).matches()) {
+        while (!inside && !kept.isEmpty() && BASE64_LINE.matcher(kept.getLast()).matches()) {
           kept.removeLast();
         }
         inside = false;

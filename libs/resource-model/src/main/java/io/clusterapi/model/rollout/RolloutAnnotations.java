@@ -81,8 +81,7 @@ public final class RolloutAnnotations {
       return;
     }
     Map<String, String> annotations = new LinkedHashMap<>(stored == null ? Map.of() : stored);
-    annotations.compute(
-        key, (_, _) -> value == null ? null : Mapper.valueToTree(value).toString());
+    annotations.compute(key, (_, _) -> value == null ? null : Mapper.valueToTree(value).toString());
     object.getMetadata().setAnnotations(annotations);
   }
 }

@@ -52,9 +52,8 @@ public final class RolloutControls {
 
   private static Set<String> readClusters(RolloutPolicy policy, String annotation) {
     return Rollouts.entries(policy.getMetadata(), annotation).stream()
-        .map(
-            entry ->
-                entry.contains("/") ? entry : policy.getMetadata().getNamespace() + "/" + entry)
+        .map(entry ->
+            entry.contains("/") ? entry : policy.getMetadata().getNamespace() + "/" + entry)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -47,10 +47,9 @@ public final class GoDuration {
     return text.length() > LONGEST_TEXT
         ? text
         : DAYS.matcher(text)
-            .replaceAll(
-                days ->
-                    new BigDecimal(days.group(1)).multiply(BigDecimal.valueOf(24)).toPlainString()
-                        + "h");
+            .replaceAll(days ->
+                new BigDecimal(days.group(1)).multiply(BigDecimal.valueOf(24)).toPlainString()
+                    + "h");
   }
 
   /** What the text must be for Go to read it; empty if it is. */

@@ -43,12 +43,11 @@ public final class UndecodableValues {
         collect(value.get(i), schema.items, path.element(i));
       }
     } else {
-      value.forEachEntry(
-          (name, field) ->
-              collect(
-                  field,
-                  schema.properties.getOrDefault(name, schema.additionalProperties),
-                  path.field(name)));
+      value.forEachEntry((name, field) ->
+          collect(
+              field,
+              schema.properties.getOrDefault(name, schema.additionalProperties),
+              path.field(name)));
     }
   }
 

@@ -73,15 +73,13 @@ final class Validation {
       schema.allOf.forEach(one -> check(value, one, path));
     }
     if (schema.anyOf != null && schema.anyOf.stream().noneMatch(one -> fits(value, one))) {
-      errors.report(
-          () ->
-              FieldError.invalid(path.toString(), value, "must match one of the schemas in anyOf"));
+      errors.report(() ->
+          FieldError.invalid(path.toString(), value, "must match one of the schemas in anyOf"));
     }
     if (schema.oneOf != null
         && schema.oneOf.stream().filter(one -> fits(value, one)).count() != 1) {
-      errors.report(
-          () ->
-              FieldError.invalid(path.toString(), value, "must match exactly one schema in oneOf"));
+      errors.report(() ->
+          FieldError.invalid(path.toString(), value, "must match exactly one schema in oneOf"));
     }
     if (schema.not != null && fits(value, schema.not)) {
       errors.report(
@@ -109,14 +107,13 @@ final class Validation {
       }
     }
     if (schema.minProperties != null && value.size() < schema.minProperties) {
-      errors.report(
-          () ->
-              FieldError.invalid(
-                  path.toString(),
-                  value,
-                  "must set at least "
-                      + (schema.minProperties == 1 ? "1 field" : schema.minProperties + " fields")
-                      + ", or be left out"));
+      errors.report(() ->
+          FieldError.invalid(
+              path.toString(),
+              value,
+              "must set at least "
+                  + (schema.minProperties == 1 ? "1 field" : schema.minProperties + " fields")
+                  + ", or be left out"));
     }
     if (schema.maxProperties != null && value.size() > schema.maxProperties) {
       errors.report(() -> FieldError.tooMany(path.toString(), value.size(), schema.maxProperties));
@@ -137,12 +134,11 @@ final class Validation {
       return;
     }
     if (schema.minItems != null && value.size() < schema.minItems) {
-      errors.report(
-          () ->
-              FieldError.invalid(
-                  path.toString(),
-                  value,
-                  "must have at least " + schema.minItems + " items, or be left out"));
+      errors.report(() ->
+          FieldError.invalid(
+              path.toString(),
+              value,
+              "must have at least " + schema.minItems + " items, or be left out"));
     }
     if (schema.maxItems != null && value.size() > schema.maxItems) {
       errors.report(() -> FieldError.tooMany(path.toString(), value.size(), schema.maxItems));
@@ -177,10 +173,9 @@ final class Validation {
       Path element = path.element(i);
       // Unlike trees, strings with equal hash codes do not slow a set down.
       if (!seen.add(keys.toString())) {
-        errors.report(
-            () ->
-                FieldError.duplicate(
-                    element.field(schema.listMapKeys.getFirst()).toString(), keys.getFirst()));
+        errors.report(() ->
+            FieldError.duplicate(
+                element.field(schema.listMapKeys.getFirst()).toString(), keys.getFirst()));
       }
     }
   }
@@ -195,14 +190,13 @@ final class Validation {
       return;
     }
     if (schema.minLength != null && text.length() < schema.minLength) {
-      errors.report(
-          () ->
-              FieldError.invalid(
-                  path.toString(),
-                  value,
-                  schema.minLength == 1
-                      ? "must not be empty"
-                      : "must have at least " + schema.minLength + " characters"));
+      errors.report(() ->
+          FieldError.invalid(
+              path.toString(),
+              value,
+              schema.minLength == 1
+                  ? "must not be empty"
+                  : "must have at least " + schema.minLength + " characters"));
       return;
     }
     if (schema.maxLength != null && text.length() > schema.maxLength) {
@@ -224,10 +218,8 @@ final class Validation {
   private void format(JsonNode value, String text, String format, Path path) {
     if (format.equals("date-time")) {
       if (GoType.readTime(text).isEmpty()) {
-        errors.report(
-            () ->
-                FieldError.invalid(
-                    path.toString(), value, GoType.TIME.problem(value).orElseThrow()));
+        errors.report(() ->
+            FieldError.invalid(path.toString(), value, GoType.TIME.problem(value).orElseThrow()));
       }
     } else if (format.equals("byte")) {
       try {
@@ -245,12 +237,11 @@ final class Validation {
       return;
     }
     if ("int32".equals(schema.format) ? !value.canConvertToInt() : !value.canConvertToLong()) {
-      errors.report(
-          () ->
-              FieldError.invalid(
-                  path.toString(),
-                  value,
-                  "must fit into " + ("int32".equals(schema.format) ? "32" : "64") + " bits"));
+      errors.report(() ->
+          FieldError.invalid(
+              path.toString(),
+              value,
+              "must fit into " + ("int32".equals(schema.format) ? "32" : "64") + " bits"));
       return;
     }
     range(value, schema, path);
@@ -281,10 +272,9 @@ final class Validation {
 
   private boolean expect(boolean fits, JsonNode value, String wanted, Path path) {
     if (!fits) {
-      errors.report(
-          () ->
-              FieldError.wrongType(
-                  path.toString(), value, "must be " + wanted + ", found " + found(value)));
+      errors.report(() ->
+          FieldError.wrongType(
+              path.toString(), value, "must be " + wanted + ", found " + found(value)));
     }
     return fits;
   }

@@ -45,16 +45,15 @@ public final class ObjectReferences {
   /** Whether objects of one kind can name objects of another. */
   public static boolean canName(Kind user, Kind used) {
     return findNeed(used)
-        .filter(
-            need ->
-                switch (need) {
-                  case TEMPLATE -> TEMPLATE_USERS.contains(user.kind());
-                  case CLASS -> user.kind().equals("Cluster");
-                  case SAFEGUARD -> user.kind().equals("EtcdSnapshotSchedule");
-                  default ->
-                      ProviderCatalog.of(user.owner()).isPresent()
-                          && (Usage.isIdentity(user) || Usage.isFoundation(user));
-                })
+        .filter(need ->
+            switch (need) {
+              case TEMPLATE -> TEMPLATE_USERS.contains(user.kind());
+              case CLASS -> user.kind().equals("Cluster");
+              case SAFEGUARD -> user.kind().equals("EtcdSnapshotSchedule");
+              default ->
+                  ProviderCatalog.of(user.owner()).isPresent()
+                      && (Usage.isIdentity(user) || Usage.isFoundation(user));
+            })
         .isPresent();
   }
 

@@ -53,11 +53,10 @@ class ManifestTextTest {
 
   @Test
   void utf16WithoutByteOrderMarkIsReported() {
-    assertThatThrownBy(
-            () ->
-                Manifests.read(
-                    TEXT.replace("ö", "o").replace("€", "").getBytes(StandardCharsets.UTF_16LE),
-                    Limits.DEFAULT))
+    assertThatThrownBy(() ->
+            Manifests.read(
+                TEXT.replace("ö", "o").replace("€", "").getBytes(StandardCharsets.UTF_16LE),
+                Limits.DEFAULT))
         .hasMessageContaining("without a byte order mark");
   }
 

@@ -100,7 +100,9 @@ class ManifestsTest {
   @Test
   void keepsNullsAndTurnsKeysIntoText() {
     JsonNode tree =
-        read(HEAD + "selector:\n  matchLabels: null\nports: {80: http, true: t}\n").getFirst().tree();
+        read(HEAD + "selector:\n  matchLabels: null\nports: {80: http, true: t}\n")
+            .getFirst()
+            .tree();
 
     assertThat(tree.at("/selector/matchLabels").isNull()).isTrue();
     assertThat(tree.get("ports")).hasToString("{\"80\":\"http\",\"true\":\"t\"}");

@@ -31,10 +31,9 @@ class YamlRoundTripTest {
   @Test
   void ordinaryStringsHaveNoQuotes() {
     Stream.of("v1.33.1", "2027-01-04T09:00:00Z", "10.0.0.0/16", "30s")
-        .forEach(
-            text ->
-                assertThat(Mapper.toYaml(Mapper.json().createObjectNode().put("a", text)))
-                    .isEqualTo("a: " + text + "\n"));
+        .forEach(text ->
+            assertThat(Mapper.toYaml(Mapper.json().createObjectNode().put("a", text)))
+                .isEqualTo("a: " + text + "\n"));
   }
 
   private static boolean isReadBack(String text) {

@@ -42,9 +42,8 @@ class BundleRedactionTest {
             "capi:hunter2@db", "[hidden]@db",
             "https://capi:hun?ter2@db", "[hidden]",
             "https://db?pw=hun@ter2", "[hidden]")
-        .forEach(
-            (url, shown) ->
-                assertThat(SettingRedaction.redact("capi.postgres.url", url)).isEqualTo(shown));
+        .forEach((url, shown) ->
+            assertThat(SettingRedaction.redact("capi.postgres.url", url)).isEqualTo(shown));
   }
 
   @Test

@@ -209,10 +209,9 @@ public final class Origins {
   private static boolean contains(ObjectNode template, String path, JsonNode value) {
     try {
       return FieldValues.declared(Conversion.toStorage(template)).entrySet().stream()
-          .anyMatch(
-              field ->
-                  field.getValue().equals(value)
-                      && withoutIndexes(field.getKey()).equals(withoutIndexes(path)));
+          .anyMatch(field ->
+              field.getValue().equals(value)
+                  && withoutIndexes(field.getKey()).equals(withoutIndexes(path)));
     } catch (ConversionRefused _) {
       return false;
     }

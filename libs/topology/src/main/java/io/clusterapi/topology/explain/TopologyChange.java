@@ -67,15 +67,14 @@ public record TopologyChange(
     created.forEach(object -> all.add(ofCreation(object, changed, before)));
     changed.stream().filter(change -> !change.fields.isEmpty()).forEach(all::add);
     plan.delete()
-        .forEach(
-            unwanted ->
-                all.add(
-                    new TopologyChange(
-                        Action.DELETE,
-                        unwanted.kind(),
-                        unwanted.name(),
-                        List.of(),
-                        unwanted.because())));
+        .forEach(unwanted ->
+            all.add(
+                new TopologyChange(
+                    Action.DELETE,
+                    unwanted.kind(),
+                    unwanted.name(),
+                    List.of(),
+                    unwanted.because())));
     return all;
   }
 
@@ -170,14 +169,13 @@ public record TopologyChange(
         .filter(field -> field.after().asText().equals(name))
         .flatMap(field -> find(before, kind, field.before().asText()).stream())
         .findFirst()
-        .map(
-            old ->
-                new TopologyChange(
-                    Action.CREATE,
-                    kind,
-                    name,
-                    differences(old, now),
-                    "in place of " + old.at("/metadata/name").asText()))
+        .map(old ->
+            new TopologyChange(
+                Action.CREATE,
+                kind,
+                name,
+                differences(old, now),
+                "in place of " + old.at("/metadata/name").asText()))
         .orElseGet(() -> new TopologyChange(Action.CREATE, kind, name, List.of(), ""));
   }
 

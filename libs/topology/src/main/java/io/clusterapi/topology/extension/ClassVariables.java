@@ -48,12 +48,8 @@ public final class ClassVariables {
     Optional<Condition> ready =
         Optional.ofNullable(clusterClass.getStatus())
             .flatMap(status -> Conditions.get(status.conditions, READY))
-            .filter(
-                found ->
-                    clusterClass
-                        .getMetadata()
-                        .getGeneration()
-                        .equals(found.getObservedGeneration()));
+            .filter(found ->
+                clusterClass.getMetadata().getGeneration().equals(found.getObservedGeneration()));
     return ready.isEmpty()
         ? Optional.of(name + " is waiting for its runtime extensions to report their variables")
         : ready
@@ -86,12 +82,10 @@ public final class ClassVariables {
   /** The variables that only other patches define. The extension of a patch does not get them. */
   static Set<String> findHidden(ClusterClass clusterClass, String patch) {
     return listShown(clusterClass).stream()
-        .filter(
-            shown ->
-                shown.definitions.stream()
-                    .noneMatch(
-                        definition ->
-                            definition.from.equals(INLINE) || definition.from.equals(patch)))
+        .filter(shown ->
+            shown.definitions.stream()
+                .noneMatch(
+                    definition -> definition.from.equals(INLINE) || definition.from.equals(patch)))
         .map(shown -> shown.name)
         .collect(Collectors.toSet());
   }

@@ -196,9 +196,8 @@ public final class ExternalPatches {
     variables
         .propertyStream()
         .filter(variable -> !hidden.contains(variable.getKey()))
-        .forEach(
-            variable ->
-                list.addObject().put("name", variable.getKey()).set("value", variable.getValue()));
+        .forEach(variable ->
+            list.addObject().put("name", variable.getKey()).set("value", variable.getValue()));
     return list;
   }
 }

@@ -33,12 +33,10 @@ public record HookCall(
     } else if (!to.isEmpty()) {
       request.put("kubernetesVersion", to);
     }
-    controlPlaneUpgrades.forEach(
-        version ->
-            request.withArrayProperty("controlPlaneUpgrades").addObject().put("version", version));
-    workersUpgrades.forEach(
-        version ->
-            request.withArrayProperty("workersUpgrades").addObject().put("version", version));
+    controlPlaneUpgrades.forEach(version ->
+        request.withArrayProperty("controlPlaneUpgrades").addObject().put("version", version));
+    workersUpgrades.forEach(version ->
+        request.withArrayProperty("workersUpgrades").addObject().put("version", version));
     return request;
   }
 }

@@ -48,11 +48,9 @@ public record ConditionQuery(
 
   static Duration parseDuration(String text) {
     GoDuration.problem(text)
-        .ifPresent(
-            problem -> {
-              throw new IllegalArgumentException(
-                  "the last argument of has_condition_since " + problem);
-            });
+        .ifPresent(problem -> {
+          throw new IllegalArgumentException("the last argument of has_condition_since " + problem);
+        });
     return Duration.ofMillis(GoDuration.seconds(text).orElseThrow().movePointRight(3).longValue());
   }
 }

@@ -38,13 +38,12 @@ public final class HealthExpressionRules {
   public static List<FieldError> problems(Map<String, String> expressions) {
     List<FieldError> errors = new ArrayList<>();
     Budget budget = new Budget(100_000_000, "the expressions of one object");
-    expressions.forEach(
-        (path, text) -> {
-          if (!budget.isSpent()) {
-            findProblem(text, budget)
-                .ifPresent(problem -> errors.add(FieldError.invalid(path, text, problem)));
-          }
-        });
+    expressions.forEach((path, text) -> {
+      if (!budget.isSpent()) {
+        findProblem(text, budget)
+            .ifPresent(problem -> errors.add(FieldError.invalid(path, text, problem)));
+      }
+    });
     return errors;
   }
 

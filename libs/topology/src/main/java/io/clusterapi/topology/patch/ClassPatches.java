@@ -177,13 +177,12 @@ public final class ClassPatches {
     }
     JsonNode value =
         VariablePath.value(variables, path)
-            .orElseThrow(
-                () ->
-                    new PatchFailure(
-                        patch.name,
-                        field + ".valueFrom.variable",
-                        "the variable " + path + " has no value",
-                        null));
+            .orElseThrow(() ->
+                new PatchFailure(
+                    patch.name,
+                    field + ".valueFrom.variable",
+                    "the variable " + path + " has no value",
+                    null));
     return new Value(value, Set.of(VariablePath.variable(path).orElseThrow()), List.of());
   }
 
@@ -194,10 +193,9 @@ public final class ClassPatches {
       budget.spend((long) YAML_WORK * (Budget.STEP + rendered.text().length()));
       List<String> warnings =
           rendered.absent().stream()
-              .map(
-                  absent ->
-                      "patch %s, %s: line %d: %s has no value, so the template's output contains a placeholder instead"
-                          .formatted(patch.name, field, absent.line(), absent.expression()))
+              .map(absent ->
+                  "patch %s, %s: line %d: %s has no value, so the template's output contains a placeholder instead"
+                      .formatted(patch.name, field, absent.line(), absent.expression()))
               .toList();
       return new Value(
           Manifests.value(rendered.text(), Limits.DEFAULT), template.variables(), warnings);

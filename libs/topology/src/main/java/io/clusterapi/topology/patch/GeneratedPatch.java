@@ -37,15 +37,14 @@ final class GeneratedPatch {
     if (type.equals("JSONMergePatch") && content.isObject()) {
       return OPEN.stream()
           .filter(path -> !content.at(path).isMissingNode())
-          .map(
-              path ->
-                  new PatchStep(
-                      patch.name,
-                      field,
-                      "add",
-                      path,
-                      merge(template.at(path).deepCopy(), content.at(path)),
-                      Set.of()))
+          .map(path ->
+              new PatchStep(
+                  patch.name,
+                  field,
+                  "add",
+                  path,
+                  merge(template.at(path).deepCopy(), content.at(path)),
+                  Set.of()))
           .toList();
     }
     if (!type.equals("JSONPatch") || !content.isArray()) {

@@ -87,11 +87,9 @@ public final class ClassInUse {
         if (patch.external != null) {
           continue;
         }
-        patch.definitions.removeIf(
-            definition ->
-                uses.stream()
-                    .noneMatch(
-                        use -> ClassPatches.concerns(definition.selector.matchResources, use)));
+        patch.definitions.removeIf(definition ->
+            uses.stream()
+                .noneMatch(use -> ClassPatches.concerns(definition.selector.matchResources, use)));
       }
       used.patches.removeIf(patch -> patch.external == null && patch.definitions.isEmpty());
     }

@@ -125,13 +125,12 @@ final class ClassTemplates {
   /** Some kinds require these objects, and others reject them if no patch has filled them. */
   private static void dropEmptyParents(ObjectNode template) {
     Kinds.findByApiVersion(template.path("apiVersion").asText(), template.path("kind").asText())
-        .ifPresent(
-            kind ->
-                Schemas.of(kind)
-                    .removeEmpty(
-                        template,
-                        MissingNode.getInstance(),
-                        field -> field.verdict() == EmptyField.Verdict.TOO_SMALL));
+        .ifPresent(kind ->
+            Schemas.of(kind)
+                .removeEmpty(
+                    template,
+                    MissingNode.getInstance(),
+                    field -> field.verdict() == EmptyField.Verdict.TOO_SMALL));
     if (template.path("spec").size() == 1
         && template.at("/spec/template") instanceof ObjectNode inner
         && inner.isEmpty()) {
@@ -243,11 +242,10 @@ final class ClassTemplates {
     if (node instanceof ObjectNode object) {
       object
           .properties()
-          .removeIf(
-              field ->
-                  field.getValue().isArray()
-                      && field.getValue().isEmpty()
-                      && !(registration && field.getKey().equals("taints")));
+          .removeIf(field ->
+              field.getValue().isArray()
+                  && field.getValue().isEmpty()
+                  && !(registration && field.getKey().equals("taints")));
       object
           .properties()
           .forEach(
@@ -322,13 +320,10 @@ final class ClassTemplates {
 
   private boolean isStored(ObjectNode template, String name) {
     return storedCopies.stream()
-        .filter(
-            stored ->
-                stored.path("kind").equals(template.path("kind"))
-                    && Metadata.name(stored).equals(name))
-        .anyMatch(
-            stored ->
-                toSortedJson(stored.path("spec")).equals(toSortedJson(template.path("spec"))));
+        .filter(stored ->
+            stored.path("kind").equals(template.path("kind")) && Metadata.name(stored).equals(name))
+        .anyMatch(stored ->
+            toSortedJson(stored.path("spec")).equals(toSortedJson(template.path("spec"))));
   }
 
   private static String toSortedJson(JsonNode tree) {

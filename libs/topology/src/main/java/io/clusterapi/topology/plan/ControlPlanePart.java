@@ -65,10 +65,9 @@ record ControlPlanePart(
   public Optional<ObjectNode> computeHealthCheck() {
     return HealthChecks.choose(
             topology.healthCheck, definition.healthCheck, "spec.topology.controlPlane.healthCheck")
-        .map(
-            contents ->
-                ClusterObjects.healthCheck(
-                    cluster, name(), contents, Map.of(Groups.CONTROL_PLANE_LABEL, "")));
+        .map(contents ->
+            ClusterObjects.healthCheck(
+                cluster, name(), contents, Map.of(Groups.CONTROL_PLANE_LABEL, "")));
   }
 
   private String name() {
@@ -141,9 +140,8 @@ record ControlPlanePart(
     Fields.merge(machine, "deletion", topology.deletion, definition.deletion);
     machine
         .path("deletion")
-        .forEachEntry(
-            (field, seconds) ->
-                machineTemplate.put(field.replaceFirst("Seconds$", ""), seconds.asText() + "s"));
+        .forEachEntry((field, seconds) ->
+            machineTemplate.put(field.replaceFirst("Seconds$", ""), seconds.asText() + "s"));
     machineTemplate.setAll(machine.<ObjectNode>without("deletion"));
   }
 }

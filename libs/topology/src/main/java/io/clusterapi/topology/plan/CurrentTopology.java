@@ -83,12 +83,11 @@ public record CurrentTopology(
         .filter(kind -> kind.owner() == Owner.CONTROLPLANE || kind.owner() == cloud)
         .forEach(kind -> queries.put(kind, owned));
     TemplateKey.allWithInline(spec).stream()
-        .filter(
-            key ->
-                key.kind().endsWith("MachineTemplate")
-                    || (key.isForeign()
-                        && !key.equals(infrastructure)
-                        && !key.equals(TemplateKey.of(spec.controlPlane.source()))))
+        .filter(key ->
+            key.kind().endsWith("MachineTemplate")
+                || (key.isForeign()
+                    && !key.equals(infrastructure)
+                    && !key.equals(TemplateKey.of(spec.controlPlane.source()))))
         // A class may name one foreign kind in two versions.
         .filter(
             key -> queries.keySet().stream().noneMatch(known -> known.kind().equals(key.kind())))
@@ -163,10 +162,9 @@ public record CurrentTopology(
     return sets.stream()
         .filter(set -> set.hasOwnerReferenceFor(deployment.getMetadata().getUid()))
         .filter(set -> set.getStatus() != null && set.getStatus().replicas != null)
-        .anyMatch(
-            set ->
-                (set.getStatus().replicas > 0 || awaitsUpdates(set))
-                    && !version.equals(set.getSpec().template.spec.version));
+        .anyMatch(set ->
+            (set.getStatus().replicas > 0 || awaitsUpdates(set))
+                && !version.equals(set.getSpec().template.spec.version));
   }
 
   /** Its former Machines belong to a newer set, and may still run the old version. */

@@ -16,11 +16,10 @@ final class KeptFields {
         stored
             .at("/metadata/managedFields")
             .valueStream()
-            .filter(
-                entry ->
-                    entry.path("manager").asText().equals(TopologyLabels.MANAGER)
-                        && entry.path("operation").asText().equals("Apply")
-                        && entry.path("apiVersion").equals(stored.path("apiVersion")))
+            .filter(entry ->
+                entry.path("manager").asText().equals(TopologyLabels.MANAGER)
+                    && entry.path("operation").asText().equals("Apply")
+                    && entry.path("apiVersion").equals(stored.path("apiVersion")))
             .findFirst()
             .map(entry -> extract(stored, entry.path("fieldsV1")))
             .orElse(stored);
@@ -48,12 +47,11 @@ final class KeptFields {
       return value;
     }
     ObjectNode own = object.objectNode();
-    object.forEachEntry(
-        (field, inner) -> {
-          if (owned.has("f:" + field)) {
-            own.set(field, extract(inner, owned.get("f:" + field)));
-          }
-        });
+    object.forEachEntry((field, inner) -> {
+      if (owned.has("f:" + field)) {
+        own.set(field, extract(inner, owned.get("f:" + field)));
+      }
+    });
     return own;
   }
 }

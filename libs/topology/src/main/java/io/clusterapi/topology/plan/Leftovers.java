@@ -95,12 +95,10 @@ record Leftovers(List<Unwanted> unwanted, boolean waits) {
   /** A MachinePool deletes its own objects. Those that it never got, or has given up, are left. */
   private static List<Unwanted> findPoolObjects(CurrentTopology current, List<PartPlan> plans) {
     Set<String> used = new HashSet<>();
-    plans.forEach(
-        plan ->
-            plan.copies()
-                .forEach(
-                    object ->
-                        used.add(object.path("kind").asText() + "/" + Metadata.name(object))));
+    plans.forEach(plan ->
+        plan.copies()
+            .forEach(
+                object -> used.add(object.path("kind").asText() + "/" + Metadata.name(object))));
     for (MachinePool pool : current.pools()) {
       MachineSpec machine = pool.getSpec().template.spec;
       Stream.concat(
@@ -109,12 +107,9 @@ record Leftovers(List<Unwanted> unwanted, boolean waits) {
     }
     return current.poolObjects().stream()
         .filter(object -> !object.path("metadata").has("deletionTimestamp"))
-        .map(
-            object ->
-                new Unwanted(
-                    object.path("kind").asText(),
-                    Metadata.name(object),
-                    "no MachinePool refers to it"))
+        .map(object ->
+            new Unwanted(
+                object.path("kind").asText(), Metadata.name(object), "no MachinePool refers to it"))
         .filter(object -> !used.contains(object.kind() + "/" + object.name()))
         .toList();
   }

@@ -52,13 +52,12 @@ final class Metadata {
     ObjectNode present = metadata.withObjectProperty("labels");
     labels
         .properties()
-        .forEach(
-            label -> {
-              if (!label.getKey().startsWith("topology.cluster.x-k8s.io/")
-                  && !label.getKey().equals("cluster.x-k8s.io/cluster-name")) {
-                present.set(label.getKey(), label.getValue());
-              }
-            });
+        .forEach(label -> {
+          if (!label.getKey().startsWith("topology.cluster.x-k8s.io/")
+              && !label.getKey().equals("cluster.x-k8s.io/cluster-name")) {
+            present.set(label.getKey(), label.getValue());
+          }
+        });
     if (!annotations.isEmpty()) {
       metadata.withObjectProperty("annotations").setAll((ObjectNode) annotations);
     }

@@ -41,14 +41,13 @@ record PoolPart(
     return classes.stream()
         .filter(poolClass -> poolClass.className.equals(entry.className))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new TopologyFailure(
-                    "%s.class: the ClusterClass has no class %s; it defines %s"
-                        .formatted(
-                            path(entry),
-                            entry.className,
-                            classes.stream().map(poolClass -> poolClass.className).toList())));
+        .orElseThrow(() ->
+            new TopologyFailure(
+                "%s.class: the ClusterClass has no class %s; it defines %s"
+                    .formatted(
+                        path(entry),
+                        entry.className,
+                        classes.stream().map(poolClass -> poolClass.className).toList())));
   }
 
   private static String path(MachinePoolTopology entry) {
@@ -116,9 +115,8 @@ record PoolPart(
   private String name() {
     return existing
         .map(pool -> pool.getMetadata().getName())
-        .orElseGet(
-            () ->
-                TopologyNames.workers(cluster, WorkerKind.POOL, definition.naming, topology.name));
+        .orElseGet(() ->
+            TopologyNames.workers(cluster, WorkerKind.POOL, definition.naming, topology.name));
   }
 
   /** A pool keeps its infrastructure pool for life. */

@@ -22,15 +22,14 @@ public record SecretRestriction(String input, String writer) {
     return inputs.stream()
         .filter(input -> readMark(input).isTextual())
         .findFirst()
-        .map(
-            input ->
-                new SecretRestriction(
-                    "%s %s/%s"
-                        .formatted(
-                            input.path("kind").asText(),
-                            input.at("/metadata/namespace").asText(),
-                            input.at("/metadata/name").asText()),
-                    readMark(input).asText()));
+        .map(input ->
+            new SecretRestriction(
+                "%s %s/%s"
+                    .formatted(
+                        input.path("kind").asText(),
+                        input.at("/metadata/namespace").asText(),
+                        input.at("/metadata/name").asText()),
+                readMark(input).asText()));
   }
 
   private static JsonNode readMark(JsonNode input) {

@@ -33,11 +33,10 @@ public record TemplateKey(String apiVersion, String kind, String name) {
       keys.add(of(spec.controlPlane.machineInfrastructure.source()));
     }
     if (spec.workers != null && spec.workers.machineDeployments != null) {
-      spec.workers.machineDeployments.forEach(
-          worker -> {
-            keys.add(of(worker.bootstrap.source()));
-            keys.add(of(worker.infrastructure.source()));
-          });
+      spec.workers.machineDeployments.forEach(worker -> {
+        keys.add(of(worker.bootstrap.source()));
+        keys.add(of(worker.infrastructure.source()));
+      });
     }
     keys.addAll(ofPools(spec));
     return keys;

@@ -44,13 +44,12 @@ public record TopologyCatchUp(
     List<ObjectNode> apply = new ArrayList<>();
     for (ObjectNode desired : last.apply()) {
       findGroup(desired)
-          .ifPresent(
-              group -> {
-                ObjectNode kept = KeptFields.restore(desired, group);
-                findNextVersion(desired, group)
-                    .ifPresent(next -> kept.withObject(specPointer(kept)).put("version", next));
-                apply.add(kept);
-              });
+          .ifPresent(group -> {
+            ObjectNode kept = KeptFields.restore(desired, group);
+            findNextVersion(desired, group)
+                .ifPresent(next -> kept.withObject(specPointer(kept)).put("version", next));
+            apply.add(kept);
+          });
     }
     return new TopologyPlan(List.copyOf(apply), List.of(), last.upgrade(), true, List.of());
   }
@@ -67,17 +66,15 @@ public record TopologyCatchUp(
     for (TopologyPlan.Unwanted unwanted : last.delete()) {
       find(unwanted.kind(), unwanted.name())
           .filter(TopologyCatchUp::isGroup)
-          .ifPresent(
-              group ->
-                  addLosses(
-                      group, false, "the Machine's worker group is not in spec.topology", losses));
+          .ifPresent(group ->
+              addLosses(
+                  group, false, "the Machine's worker group is not in spec.topology", losses));
     }
     for (ObjectNode desired : last.apply()) {
       findGroup(desired)
           .filter(group -> !version(group).equals(version(desired)))
-          .ifPresent(
-              group ->
-                  addLosses(group, true, "spec.topology requires " + version(desired), losses));
+          .ifPresent(group ->
+              addLosses(group, true, "spec.topology requires " + version(desired), losses));
     }
     return losses;
   }
@@ -103,13 +100,12 @@ public record TopologyCatchUp(
         .filter(running -> own.isLowerThan(UpgradeVersions.parse(running)))
         .filter(running -> !target.isLowerThan(UpgradeVersions.parse(running)))
         .max(Comparator.comparing(UpgradeVersions::parse))
-        .map(
-            running ->
-                // A control plane accepts only the next minor version.
-                CurrentTopology.isControlPlane(group)
-                        && UpgradeVersions.minor(running) > own.getMinor() + 1
-                    ? "v%d.%d.0".formatted(own.getMajor(), own.getMinor() + 1)
-                    : running);
+        .map(running ->
+            // A control plane accepts only the next minor version.
+            CurrentTopology.isControlPlane(group)
+                    && UpgradeVersions.minor(running) > own.getMinor() + 1
+                ? "v%d.%d.0".formatted(own.getMajor(), own.getMinor() + 1)
+                : running);
   }
 
   private List<ObjectNode> machinesOf(ObjectNode group) {
@@ -122,11 +118,10 @@ public record TopologyCatchUp(
     JsonNode entry = group.at("/metadata/labels").path(label);
     return machines.stream()
         .filter(machine -> !machine.path("metadata").has("deletionTimestamp"))
-        .filter(
-            machine ->
-                CurrentTopology.isControlPlane(group)
-                    ? machine.at("/metadata/labels").has(label)
-                    : entry.equals(machine.at("/metadata/labels").get(label)))
+        .filter(machine ->
+            CurrentTopology.isControlPlane(group)
+                ? machine.at("/metadata/labels").has(label)
+                : entry.equals(machine.at("/metadata/labels").get(label)))
         .toList();
   }
 

@@ -123,11 +123,10 @@ public final class TopologyHold {
     // The owners obey the WorkloadChecks themselves, but workers behind a held group need repairs.
     this.following =
         changed.stream()
-            .filter(
-                part ->
-                    present.isEmpty()
-                        ? Clearance.isHolding(state) && classify(part) == Activity.Repair
-                        : !kept.contains(part))
+            .filter(part ->
+                present.isEmpty()
+                    ? Clearance.isHolding(state) && classify(part) == Activity.Repair
+                    : !kept.contains(part))
             .toList();
     this.last = last;
   }
@@ -217,13 +216,12 @@ public final class TopologyHold {
   /** A control plane that is held later makes Machines from the template of one that it has. */
   private Set<String> findRunningTemplates() {
     return stored.stream()
-        .map(
-            object ->
-                object
-                    .at("/metadata/annotations")
-                    .path("machine.cluster.x-k8s.io/infrastructure-template")
-                    .asText()
-                    .replaceFirst("\\..*/", " "))
+        .map(object ->
+            object
+                .at("/metadata/annotations")
+                .path("machine.cluster.x-k8s.io/infrastructure-template")
+                .asText()
+                .replaceFirst("\\..*/", " "))
         .collect(Collectors.toSet());
   }
 
@@ -249,10 +247,8 @@ public final class TopologyHold {
     following.forEach(part -> apply.addAll(findWithReferenced(part.owner(), last.apply())));
     for (Part part : kept) {
       part.desired()
-          .forEach(
-              desired ->
-                  find(desired, stored)
-                      .ifPresent(old -> apply.add(KeptFields.restore(desired, old))));
+          .forEach(desired ->
+              find(desired, stored).ifPresent(old -> apply.add(KeptFields.restore(desired, old))));
     }
     Set<String> inUse =
         Stream.concat(changed.stream().map(Part::stored), apply.stream())
@@ -263,11 +259,10 @@ public final class TopologyHold {
     Optional<HookCall> hook =
         steps
             .hook()
-            .filter(
-                call ->
-                    admitted
-                        && call.hook() != Hook.BeforeClusterUpgrade
-                        && call.hook() != Hook.BeforeControlPlaneUpgrade);
+            .filter(call ->
+                admitted
+                    && call.hook() != Hook.BeforeClusterUpgrade
+                    && call.hook() != Hook.BeforeControlPlaneUpgrade);
     return new TopologyPlan(
         List.copyOf(apply),
         delete.stream()

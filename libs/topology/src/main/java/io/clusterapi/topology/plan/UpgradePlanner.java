@@ -145,10 +145,9 @@ record UpgradePlanner(
     if (UpgradeVersions.minor(target)
         < UpgradeVersions.minor(current.controlPlane().orElseThrow().version())) {
       VersionCorrection.findDowngrade(target, current.controlPlaneMachines())
-          .ifPresent(
-              problem -> {
-                throw new TopologyFailure("spec.topology.version: " + problem);
-              });
+          .ifPresent(problem -> {
+            throw new TopologyFailure("spec.topology.version: " + problem);
+          });
     }
   }
 
@@ -207,10 +206,9 @@ record UpgradePlanner(
     if (extension.isPresent()) {
       // An extension may take several steps within a minor version. Only a way back is an edit.
       return Optional.of(target)
-          .filter(
-              version ->
-                  UpgradeVersions.parse(version)
-                      .isLowerThan(UpgradeVersions.parse(controlPlane.version())));
+          .filter(version ->
+              UpgradeVersions.parse(version)
+                  .isLowerThan(UpgradeVersions.parse(controlPlane.version())));
     }
     if (targetMinor <= stepMinor) {
       return Optional.of(target);

@@ -93,13 +93,12 @@ public record UpgradeSteps(
   /** The steps after the upgrade has gone as far as it may. Deferred workers keep their version. */
   UpgradeSteps atTheEnd(String target) {
     Map<String, Step> last = new LinkedHashMap<>();
-    workers.forEach(
-        (name, step) ->
-            last.put(
-                name,
-                step.state() == WorkersState.DEFERRED
-                    ? step
-                    : new Step(WorkersState.UP_TO_DATE, target)));
+    workers.forEach((name, step) ->
+        last.put(
+            name,
+            step.state() == WorkersState.DEFERRED
+                ? step
+                : new Step(WorkersState.UP_TO_DATE, target)));
     return new UpgradeSteps(
         new ControlPlaneStep(ControlPlaneState.UP_TO_DATE, target),
         last,
@@ -125,17 +124,16 @@ public record UpgradeSteps(
 
   private UpgradeSteps takingOnly(String version) {
     Map<String, Step> taking = new LinkedHashMap<>();
-    workers.forEach(
-        (name, step) -> {
-          boolean takes =
-              step.state() == WorkersState.CREATION_DEFERRED
-                  ? plans.controlPlane().indexOf(version) == plans.controlPlane().size() - 1
-                  : step.state() != WorkersState.DEFERRED
-                      && plans.workers().contains(version)
-                      && UpgradeVersions.minor(step.version()) <= UpgradeVersions.minor(version);
-          taking.put(
-              name, new Step(takes ? WorkersState.STARTING_STEP : WorkersState.PENDING, version));
-        });
+    workers.forEach((name, step) -> {
+      boolean takes =
+          step.state() == WorkersState.CREATION_DEFERRED
+              ? plans.controlPlane().indexOf(version) == plans.controlPlane().size() - 1
+              : step.state() != WorkersState.DEFERRED
+                  && plans.workers().contains(version)
+                  && UpgradeVersions.minor(step.version()) <= UpgradeVersions.minor(version);
+      taking.put(
+          name, new Step(takes ? WorkersState.STARTING_STEP : WorkersState.PENDING, version));
+    });
     ControlPlaneState state =
         plans.controlPlane().contains(version)
             ? ControlPlaneState.STARTING_STEP

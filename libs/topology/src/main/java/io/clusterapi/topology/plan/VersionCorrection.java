@@ -51,11 +51,10 @@ public final class VersionCorrection {
     return joinedVersions(machines).stream()
         .filter(version -> UpgradeVersions.minor(version) > UpgradeVersions.minor(wanted))
         .reduce((_, newer) -> newer)
-        .map(
-            newest ->
-                ("cannot be downgraded to %s: a control-plane Machine runs %s; set that version or"
-                        + " a newer one")
-                    .formatted(wanted, newest));
+        .map(newest ->
+            ("cannot be downgraded to %s: a control-plane Machine runs %s; set that version or"
+                    + " a newer one")
+                .formatted(wanted, newest));
   }
 
   /** The versions of the Machines that have a Node, oldest first. */

@@ -69,12 +69,9 @@ record WorkersFacts(
     return current.sets().stream()
         .filter(set -> set.hasOwnerReferenceFor(deployment.getMetadata().getUid()))
         .filter(set -> set.getSpec().replicas != null && set.getSpec().replicas > 0)
-        .anyMatch(
-            set ->
-                UpgradeVersions.isOnTheWay(
-                    set.getSpec().template.spec.version,
-                    declared,
-                    cluster.getSpec().topology.version));
+        .anyMatch(set ->
+            UpgradeVersions.isOnTheWay(
+                set.getSpec().template.spec.version, declared, cluster.getSpec().topology.version));
   }
 
   private static boolean isDeferred(TemplateMetadata metadata) {

@@ -41,14 +41,13 @@ record WorkersPart(
     return classes.stream()
         .filter(workerClass -> workerClass.className.equals(entry.className))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new TopologyFailure(
-                    "%s.class: the ClusterClass has no class %s; it defines %s"
-                        .formatted(
-                            path(entry),
-                            entry.className,
-                            classes.stream().map(workerClass -> workerClass.className).toList())));
+        .orElseThrow(() ->
+            new TopologyFailure(
+                "%s.class: the ClusterClass has no class %s; it defines %s"
+                    .formatted(
+                        path(entry),
+                        entry.className,
+                        classes.stream().map(workerClass -> workerClass.className).toList())));
   }
 
   private static String path(MachineDeploymentTopology entry) {
@@ -111,22 +110,20 @@ record WorkersPart(
     return HealthChecks.choose(
             topology.healthCheck, definition.healthCheck, path(topology) + ".healthCheck")
         .filter(_ -> step.state() != UpgradeSteps.WorkersState.CREATION_DEFERRED)
-        .map(
-            contents ->
-                ClusterObjects.healthCheck(
-                    cluster,
-                    name(),
-                    contents,
-                    Map.of(TopologyLabels.OWNED, "", TopologyLabels.DEPLOYMENT, topology.name)));
+        .map(contents ->
+            ClusterObjects.healthCheck(
+                cluster,
+                name(),
+                contents,
+                Map.of(TopologyLabels.OWNED, "", TopologyLabels.DEPLOYMENT, topology.name)));
   }
 
   private String name() {
     return existing
         .map(deployment -> deployment.getMetadata().getName())
-        .orElseGet(
-            () ->
-                TopologyNames.workers(
-                    cluster, WorkerKind.DEPLOYMENT, definition.naming, topology.name));
+        .orElseGet(() ->
+            TopologyNames.workers(
+                cluster, WorkerKind.DEPLOYMENT, definition.naming, topology.name));
   }
 
   private ObjectNode visibleVariables(ObjectNode object) {

@@ -11,10 +11,9 @@ import java.util.Optional;
 public record ClassFields(PlannedCluster planned, List<ObjectNode> made) {
   public Finding trace(Finding finding) {
     return made.stream()
-        .filter(
-            one ->
-                one.path("kind").asText().equals(finding.kind())
-                    && one.at("/metadata/name").asText().equals(finding.name()))
+        .filter(one ->
+            one.path("kind").asText().equals(finding.kind())
+                && one.at("/metadata/name").asText().equals(finding.name()))
         .findFirst()
         .map(object -> finding.at(source(object, finding.field())))
         .orElse(finding);
@@ -38,26 +37,22 @@ public record ClassFields(PlannedCluster planned, List<ObjectNode> made) {
     boolean sameShape = object.path("kind").asText().endsWith("Template") || path.isEmpty();
     return inCluster
         .map(place -> new FieldRef("Cluster", cluster, place))
-        .or(
-            () ->
-                find(chain, "patch")
-                    .map(
-                        patch ->
-                            new FieldRef(
-                                "ClusterClass",
-                                className,
-                                "spec.patches[" + patch.replaceFirst(",.*", "") + "]")))
+        .or(() ->
+            find(chain, "patch")
+                .map(patch ->
+                    new FieldRef(
+                        "ClusterClass",
+                        className,
+                        "spec.patches[" + patch.replaceFirst(",.*", "") + "]")))
         .or(() -> find(chain, "class").map(place -> new FieldRef("ClusterClass", className, place)))
-        .or(
-            () ->
-                origins
-                    .template()
-                    .map(
-                        template ->
-                            template.path("metadata").has("name")
-                                ? FieldRef.of(template, sameShape ? path : "spec.template." + path)
-                                // Only patches give an inline template its fields.
-                                : new FieldRef("ClusterClass", className, "spec.patches")))
+        .or(() ->
+            origins
+                .template()
+                .map(template ->
+                    template.path("metadata").has("name")
+                        ? FieldRef.of(template, sameShape ? path : "spec.template." + path)
+                        // Only patches give an inline template its fields.
+                        : new FieldRef("ClusterClass", className, "spec.patches")))
         .orElse(new FieldRef("Cluster", cluster, "spec.topology"));
   }
 

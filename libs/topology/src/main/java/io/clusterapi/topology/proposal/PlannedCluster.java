@@ -41,11 +41,10 @@ public record PlannedCluster(
   public List<ObjectNode> after(StoredObjects stored) {
     List<ObjectNode> after =
         plan.apply().stream()
-            .map(
-                one ->
-                    TopologyChange.same(before, one)
-                        .map(old -> changed(stored, old, one))
-                        .orElseGet(() -> created(one)))
+            .map(one ->
+                TopologyChange.same(before, one)
+                    .map(old -> changed(stored, old, one))
+                    .orElseGet(() -> created(one)))
             .toList();
     restriction.ifPresent(found -> checkSecrets(found, after));
     return after;

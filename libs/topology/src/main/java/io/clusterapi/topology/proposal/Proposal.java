@@ -91,17 +91,16 @@ public final class Proposal {
     }
     all.putAll(proposed);
     List<Cluster> clusters = new ArrayList<>();
-    all.forEach(
-        (key, object) -> {
-          if (key.kind().equals(CLUSTER)
-              && object.path("spec").has("topology")
-              && !object.path("metadata").has("deletionTimestamp")) {
-            Cluster cluster = Mapper.fromTree(object, Cluster.class);
-            if (proposed.containsKey(key) || usesProposed(cluster)) {
-              clusters.add(cluster);
-            }
-          }
-        });
+    all.forEach((key, object) -> {
+      if (key.kind().equals(CLUSTER)
+          && object.path("spec").has("topology")
+          && !object.path("metadata").has("deletionTimestamp")) {
+        Cluster cluster = Mapper.fromTree(object, Cluster.class);
+        if (proposed.containsKey(key) || usesProposed(cluster)) {
+          clusters.add(cluster);
+        }
+      }
+    });
     return clusters;
   }
 
@@ -116,11 +115,10 @@ public final class Proposal {
         find(classKey(cluster))
             .filter(found -> ClassInUse.refersTo(tree, found))
             .map(Proposal::spec)
-            .orElseThrow(
-                () ->
-                    new ProposalRefused(
-                        ClassInUse.describeMissing(cluster) + ".",
-                        "Apply the class, or correct spec.topology.classRef."));
+            .orElseThrow(() ->
+                new ProposalRefused(
+                    ClassInUse.describeMissing(cluster) + ".",
+                    "Apply the class, or correct spec.topology.classRef."));
     List<ClusterClassSpec.Patch> external = ClassVariables.findExternal(spec);
     if (!external.isEmpty()) {
       throw PlanUnavailable.ofExternal("patch " + external.getFirst().name);

@@ -232,13 +232,12 @@ final class Evaluator {
   private static Stream<String> paths(Pipe pipe) {
     return pipe.commands().stream()
         .flatMap(command -> command.values().stream())
-        .flatMap(
-            value ->
-                switch (value) {
-                  case Value.Inner inner -> paths(inner.pipe());
-                  case Value.Path path -> Stream.of(describe(path));
-                  case Value.Literal _, Value.Function _ -> Stream.empty();
-                });
+        .flatMap(value ->
+            switch (value) {
+              case Value.Inner inner -> paths(inner.pipe());
+              case Value.Path path -> Stream.of(describe(path));
+              case Value.Literal _, Value.Function _ -> Stream.empty();
+            });
   }
 
   /** {@code and} and {@code or} stop at the first argument that decides the result. */

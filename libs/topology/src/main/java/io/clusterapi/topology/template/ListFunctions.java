@@ -22,10 +22,7 @@ final class ListFunctions {
     functions.addShallow(
         "first mustFirst", 1, 1, args -> args.list(0).isEmpty() ? null : args.list(0).getFirst());
     functions.addShallow(
-        "last mustLast",
-        1,
-        1,
-        args -> args.list(0).isEmpty() ? null : args.list(0).getLast());
+        "last mustLast", 1, 1, args -> args.list(0).isEmpty() ? null : args.list(0).getLast());
     functions.addShallow(
         "rest mustRest",
         1,

@@ -91,15 +91,14 @@ final class MapFunctions {
 
   @SuppressWarnings("unchecked")
   private static void merge(Map<String, Object> into, Map<String, Object> from, boolean overwrite) {
-    from.forEach(
-        (key, value) -> {
-          Object present = into.get(key);
-          if (present instanceof Map && value instanceof Map) {
-            merge((Map<String, Object>) present, (Map<String, Object>) value, overwrite);
-          } else if (overwrite || !Values.isTrue(present)) {
-            into.put(key, value);
-          }
-        });
+    from.forEach((key, value) -> {
+      Object present = into.get(key);
+      if (present instanceof Map && value instanceof Map) {
+        merge((Map<String, Object>) present, (Map<String, Object>) value, overwrite);
+      } else if (overwrite || !Values.isTrue(present)) {
+        into.put(key, value);
+      }
+    });
   }
 
   private static Object copy(Object value) {

@@ -9,12 +9,11 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
   /** Empty when the provider or the class finds the image. */
   Optional<PinnedImage> of(MachineGroup group, String version) {
     return pinned(group)
-        .map(
-            image ->
-                version.equals(group.version())
-                        && (group.isOfTopology() || given(group, version).isEmpty())
-                    ? image
-                    : new PinnedImage(image.path(), choose(group, image, version)));
+        .map(image ->
+            version.equals(group.version())
+                    && (group.isOfTopology() || given(group, version).isEmpty())
+                ? image
+                : new PinnedImage(image.path(), choose(group, image, version)));
   }
 
   /** Refuses images that no group would get, and those that a topology could not set. */
@@ -59,14 +58,13 @@ record ImageChoice(UpgradeFacts facts, UpgradeRequest request) {
         .or(() -> image.renamed(group.version(), version))
         // An interrupted upgrade may have left a pool with the new image and the old version.
         .or(() -> image.renamed(version, version).filter(_ -> group.isPool()))
-        .orElseThrow(
-            () ->
-                new UpgradeRejected(
-                    Field.images,
-                    "The template of %s specifies an image:\n  %s: %s"
-                        .formatted(group.id(), image.field(group), image.value()),
-                    "Specify the image for %s with %s%s=IMAGE."
-                        .formatted(version, request.flag("--image "), version)));
+        .orElseThrow(() ->
+            new UpgradeRejected(
+                Field.images,
+                "The template of %s specifies an image:\n  %s: %s"
+                    .formatted(group.id(), image.field(group), image.value()),
+                "Specify the image for %s with %s%s=IMAGE."
+                    .formatted(version, request.flag("--image "), version)));
   }
 
   private Optional<String> given(MachineGroup group, String version) {

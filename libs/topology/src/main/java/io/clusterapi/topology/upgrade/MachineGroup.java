@@ -31,38 +31,35 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines, boolean
     List<MachineGroup> groups = new ArrayList<>();
     cluster
         .controlPlane()
-        .ifPresent(
-            object ->
-                groups.add(
-                    select(
-                        cluster,
-                        object,
-                        machine -> machine.at("/metadata/labels").has(CONTROL_PLANE))));
-    cluster.machineDeployments().stream()
-        .sorted(Comparator.comparing(MachineGroup::nameOf))
-        .map(
-            object ->
+        .ifPresent(object ->
+            groups.add(
                 select(
                     cluster,
                     object,
-                    machine ->
-                        machine
-                            .at("/metadata/labels")
-                            .path(DEPLOYMENT)
-                            .asText()
-                            .equals(nameOf(object))))
+                    machine -> machine.at("/metadata/labels").has(CONTROL_PLANE))));
+    cluster.machineDeployments().stream()
+        .sorted(Comparator.comparing(MachineGroup::nameOf))
+        .map(object ->
+            select(
+                cluster,
+                object,
+                machine ->
+                    machine
+                        .at("/metadata/labels")
+                        .path(DEPLOYMENT)
+                        .asText()
+                        .equals(nameOf(object))))
         .forEach(groups::add);
     cluster.machinePools().stream()
         .sorted(Comparator.comparing(MachineGroup::nameOf))
-        .map(
-            pool ->
-                select(
-                    cluster,
-                    pool,
-                    machine ->
-                        machine
-                            .at("/spec/infrastructureRef")
-                            .equals(pool.at("/spec/template/spec/infrastructureRef"))))
+        .map(pool ->
+            select(
+                cluster,
+                pool,
+                machine ->
+                    machine
+                        .at("/spec/infrastructureRef")
+                        .equals(pool.at("/spec/template/spec/infrastructureRef"))))
         .forEach(groups::add);
     return groups;
   }
@@ -205,10 +202,9 @@ public record MachineGroup(ObjectNode object, List<ObjectNode> machines, boolean
   /** Its Machines that are ready and stay. */
   public List<ObjectNode> ready() {
     return machines.stream()
-        .filter(
-            machine ->
-                Conditions.isTrue(Conditions.read(machine), "Ready")
-                    && !machine.path("metadata").has("deletionTimestamp"))
+        .filter(machine ->
+            Conditions.isTrue(Conditions.read(machine), "Ready")
+                && !machine.path("metadata").has("deletionTimestamp"))
         .toList();
   }
 

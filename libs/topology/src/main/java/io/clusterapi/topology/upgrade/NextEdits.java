@@ -80,12 +80,11 @@ public record NextEdits(
     List<String> listed = facts.classVersions();
     return !listed.isEmpty()
         && plan.stages().stream()
-            .allMatch(
-                stage ->
-                    !stage.version().equals(facts.declared())
-                        && stage.variables().isEmpty()
-                        && stage.rollouts().stream().allMatch(Rollout::ofTopology)
-                        && (stage.version().equals(plan.to()) || isNewest(stage, listed)));
+            .allMatch(stage ->
+                !stage.version().equals(facts.declared())
+                    && stage.variables().isEmpty()
+                    && stage.rollouts().stream().allMatch(Rollout::ofTopology)
+                    && (stage.version().equals(plan.to()) || isNewest(stage, listed)));
   }
 
   private static boolean isNewest(Stage stage, List<String> listed) {
@@ -102,11 +101,10 @@ public record NextEdits(
 
   private static String describePending(Stage stage, Map<String, MachineGroup> groups) {
     return stage.rollouts().stream()
-        .flatMap(
-            rollout ->
-                RolloutState.pending(groups.get(rollout.id()), stage.version())
-                    .map(pending -> rollout.id() + ": " + pending)
-                    .stream())
+        .flatMap(rollout ->
+            RolloutState.pending(groups.get(rollout.id()), stage.version())
+                .map(pending -> rollout.id() + ": " + pending)
+                .stream())
         .findFirst()
         .orElse("the rollout of " + stage.version());
   }

@@ -64,11 +64,10 @@ public final class UpgradeFacts {
   private ObjectNode required(String group, String kind, String namespace, String name) {
     return source
         .find(group, kind, namespace, name)
-        .orElseThrow(
-            () ->
-                new UpgradeRejected(
-                    "The cluster needs %s %s, which does not exist.".formatted(kind, name),
-                    "Create it first."));
+        .orElseThrow(() ->
+            new UpgradeRejected(
+                "The cluster needs %s %s, which does not exist.".formatted(kind, name),
+                "Create it first."));
   }
 
   public ClusterGroups objects() {

@@ -47,10 +47,8 @@ public final class UpgradePlanning {
     images.check();
     List<MachineGroup> newer =
         facts.groups().stream()
-            .filter(
-                group ->
-                    group.isControlPlane()
-                        || !UpgradeRequest.isNewer(request.to(), group.version()))
+            .filter(group ->
+                group.isControlPlane() || !UpgradeRequest.isNewer(request.to(), group.version()))
             .toList();
     return stage(newer, facts.declared(), request.to(), images);
   }
@@ -214,10 +212,9 @@ public final class UpgradePlanning {
   private boolean isUnderWay() {
     return RolloutState.addOnProblem(facts.groups().getFirst().object()).isPresent()
         || facts.groups().stream()
-            .anyMatch(
-                group ->
-                    RolloutState.hasOtherVersion(group, facts.declared())
-                        || (!group.isControlPlane() && !group.isComplete()));
+            .anyMatch(group ->
+                RolloutState.hasOtherVersion(group, facts.declared())
+                    || (!group.isControlPlane() && !group.isComplete()));
   }
 
   private void requireHealthyControlPlane() {

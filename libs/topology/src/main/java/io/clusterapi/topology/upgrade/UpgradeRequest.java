@@ -27,19 +27,16 @@ public record UpgradeRequest(
    */
   public UpgradeRequest checked() {
     Map<String, String> byVersion = new TreeMap<>();
-    images.forEach(
-        (key, image) -> {
-          if (image.isBlank()) {
-            throw new UpgradeRejected(
-                Field.images,
-                flag("--image ") + key + "= specifies no image.",
-                "Write VERSION=IMAGE.");
-          }
-          int version = key.indexOf(':') + 1;
-          byVersion.put(
-              key.substring(0, version) + checked(Field.images, "--image", key.substring(version)),
-              image);
-        });
+    images.forEach((key, image) -> {
+      if (image.isBlank()) {
+        throw new UpgradeRejected(
+            Field.images, flag("--image ") + key + "= specifies no image.", "Write VERSION=IMAGE.");
+      }
+      int version = key.indexOf(':') + 1;
+      byVersion.put(
+          key.substring(0, version) + checked(Field.images, "--image", key.substring(version)),
+          image);
+    });
     return new UpgradeRequest(
         checked(Field.to, "--to", to),
         via.stream().map(version -> checked(Field.via, "--via", version)).toList(),

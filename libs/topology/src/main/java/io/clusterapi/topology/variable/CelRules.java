@@ -63,12 +63,11 @@ final class CelRules {
     }
     for (JsonNode rule : schema.path(KEYWORD)) {
       findViolation(rule, value, old, schema)
-          .ifPresent(
-              violation ->
-                  errors.add(
-                      FieldError.invalid(
-                              path + rule.path("fieldPath").asText(""), value, violation.detail())
-                          .withPublicDetail(violation.publicDetail())));
+          .ifPresent(violation ->
+              errors.add(
+                  FieldError.invalid(
+                          path + rule.path("fieldPath").asText(""), value, violation.detail())
+                      .withPublicDetail(violation.publicDetail())));
     }
     for (Map.Entry<String, JsonNode> field : value.properties()) {
       String name = field.getKey();

@@ -256,7 +256,13 @@ final class ExampleClass {
 
   String controlPlaneInstanceType() {
     String name =
-        all(KubeadmControlPlane.class).getFirst().getSpec().machineTemplate.spec.infrastructureRef.name;
+        all(KubeadmControlPlane.class)
+            .getFirst()
+            .getSpec()
+            .machineTemplate
+            .spec
+            .infrastructureRef
+            .name;
     return stored
         .get(id("AWSMachineTemplate", name))
         .at("/spec/template/spec/instanceType")

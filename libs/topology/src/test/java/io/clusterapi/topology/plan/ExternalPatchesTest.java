@@ -68,24 +68,22 @@ class ExternalPatchesTest {
         .containsExactly("machineDeployment");
     assertThat(world.external.listValidations())
         .singleElement()
-        .satisfies(
-            validation ->
-                assertThat(
-                        validation
-                            .request()
-                            .path("items")
-                            .valueStream()
-                            .map(
-                                item ->
-                                    item.at("/holderReference/kind").asText()
-                                        + " "
-                                        + item.at("/holderReference/fieldPath").asText()))
-                    .containsExactly(
-                        "Cluster spec.infrastructureRef",
-                        "KubeadmControlPlane spec.machineTemplate.spec.infrastructureRef",
-                        "Cluster spec.controlPlaneRef",
-                        "MachineDeployment spec.template.spec.infrastructureRef",
-                        "MachineDeployment spec.template.spec.bootstrap.configRef"));
+        .satisfies(validation ->
+            assertThat(
+                    validation
+                        .request()
+                        .path("items")
+                        .valueStream()
+                        .map(item ->
+                            item.at("/holderReference/kind").asText()
+                                + " "
+                                + item.at("/holderReference/fieldPath").asText()))
+                .containsExactly(
+                    "Cluster spec.infrastructureRef",
+                    "KubeadmControlPlane spec.machineTemplate.spec.infrastructureRef",
+                    "Cluster spec.controlPlaneRef",
+                    "MachineDeployment spec.template.spec.infrastructureRef",
+                    "MachineDeployment spec.template.spec.bootstrap.configRef"));
   }
 
   @ParameterizedTest
@@ -140,13 +138,12 @@ class ExternalPatchesTest {
     assertThat(planned)
         .filteredOn(object -> object.path("kind").asText().equals("AWSMachineTemplate"))
         .hasSize(2)
-        .allSatisfy(
-            copy -> {
-              assertThat(copy.at("/metadata/labels/a").asText()).isEqualTo("b");
-              assertThat(copy.at("/metadata/annotations/c").asText()).isEqualTo("d");
-              assertThat(copy.at("/metadata/labels/cluster.x-k8s.io~1cluster-name").asText())
-                  .isEqualTo("shop");
-            });
+        .allSatisfy(copy -> {
+          assertThat(copy.at("/metadata/labels/a").asText()).isEqualTo("b");
+          assertThat(copy.at("/metadata/annotations/c").asText()).isEqualTo("d");
+          assertThat(copy.at("/metadata/labels/cluster.x-k8s.io~1cluster-name").asText())
+              .isEqualTo("shop");
+        });
   }
 
   @Test

@@ -88,7 +88,16 @@ class InlineTemplatesTest {
   void aChangedPatchCreatesNewCopies() {
     world.run();
 
-    world.clusterClass.getSpec().patches.get(1).definitions.getFirst().jsonPatches.getFirst().value =
+    world
+            .clusterClass
+            .getSpec()
+            .patches
+            .get(1)
+            .definitions
+            .getFirst()
+            .jsonPatches
+            .getFirst()
+            .value =
         Manifests.value("m5.xlarge", Limits.DEFAULT);
 
     assertThat(world.apply()).filteredOn(id -> id.startsWith("AWSMachineTemplate/")).hasSize(2);

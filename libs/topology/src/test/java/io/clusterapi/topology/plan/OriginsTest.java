@@ -21,16 +21,16 @@ class OriginsTest {
       delimiter = '|',
       textBlock =
           """
-      3 | spec.region | patch variable cluster | spec.topology.variables
-      1 | spec.template.spec.instanceType | patch variable class | the default in spec.variables
-      1 | spec.template.spec.iamInstanceProfile | template | AWSMachineTemplate aws-worker
-      0 | spec.template.spec.iamInstanceProfile | template | AWSMachineTemplate aws-control-plane
-      4 | spec.version | cluster | spec.topology.version
-      5 | spec.replicas | cluster | spec.topology.workers.machineDeployments[md-0].replicas
-      6 | spec.checks.unhealthyNodeConditions[0].type | class | [worker].healthCheck.checks
-      5 | spec.clusterName | topology | sets to link
-      5 | spec.paused | other | outside the topology
-      """)
+          3 | spec.region | patch variable cluster | spec.topology.variables
+          1 | spec.template.spec.instanceType | patch variable class | the default in spec.variables
+          1 | spec.template.spec.iamInstanceProfile | template | AWSMachineTemplate aws-worker
+          0 | spec.template.spec.iamInstanceProfile | template | AWSMachineTemplate aws-control-plane
+          4 | spec.version | cluster | spec.topology.version
+          5 | spec.replicas | cluster | spec.topology.workers.machineDeployments[md-0].replicas
+          6 | spec.checks.unhealthyNodeConditions[0].type | class | [worker].healthCheck.checks
+          5 | spec.clusterName | topology | sets to link
+          5 | spec.paused | other | outside the topology
+          """)
   void aValueIsTracedToItsSource(int object, String path, String sources, String last) {
     List<Origins.Origin> chain = chain(object, path);
 

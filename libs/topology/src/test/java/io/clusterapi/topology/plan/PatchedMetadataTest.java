@@ -19,12 +19,12 @@ class PatchedMetadataTest {
       delimiter = '|',
       textBlock =
           """
-    op: add, path: LABELS/a, value: b | {tier: gold, a: b}
-    op: replace, path: LABELS/tier, value: tin | {tier: tin}
-    op: remove, path: LABELS/tier | {}
-    op: add, path: LABELS, value: {a: b} | {tier: gold, a: b}
-    op: remove, path: LABELS/cluster.x-k8s.io~1cluster-name | {tier: gold}
-    """)
+          op: add, path: LABELS/a, value: b | {tier: gold, a: b}
+          op: replace, path: LABELS/tier, value: tin | {tier: tin}
+          op: remove, path: LABELS/tier | {}
+          op: add, path: LABELS, value: {a: b} | {tier: gold, a: b}
+          op: remove, path: LABELS/cluster.x-k8s.io~1cluster-name | {tier: gold}
+          """)
   void aPatchChangesTheLabelsOfTheControlPlaneButNotOfItsMachines(String operation, String labels)
       throws IOException {
     ExampleClass world = new ExampleClass();
@@ -32,14 +32,14 @@ class PatchedMetadataTest {
         Mapper.value(yaml("labels: {tier: gold}"), TemplateMetadata.class);
     String patch =
         """
-    name: labels
-    definitions:
-    - selector:
-        apiVersion: controlplane.cluster.x-k8s.io/v1beta2
-        kind: KubeadmControlPlaneTemplate
-        matchResources: {controlPlane: true}
-      jsonPatches: [{%s}]
-    """
+        name: labels
+        definitions:
+        - selector:
+            apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+            kind: KubeadmControlPlaneTemplate
+            matchResources: {controlPlane: true}
+          jsonPatches: [{%s}]
+        """
             .formatted(operation.replace("LABELS", "/spec/template/metadata/labels"));
     world
         .clusterClass

@@ -88,7 +88,17 @@ class PoolPartTest {
     assertThat(cloud.stored(kind, "shop-pool-a").at("/spec" + field).asText()).isEqualTo("hi");
     assertThat(cloud.apply()).isEmpty();
 
-    cloud.cluster.getSpec().topology.workers.machinePools.getFirst().variables.overrides.getFirst().value =
+    cloud
+            .cluster
+            .getSpec()
+            .topology
+            .workers
+            .machinePools
+            .getFirst()
+            .variables
+            .overrides
+            .getFirst()
+            .value =
         TextNode.valueOf("bye");
     assertThat(cloud.apply())
         .containsExactlyInAnyOrder(kind + "/shop-pool-a", "KubeadmConfig/shop-pool-a");

@@ -32,10 +32,9 @@ class ReportedClassesTest {
           .sorted()
           .toList()
           .stream()
-          .map(
-              name ->
-                  DynamicTest.dynamicTest(
-                      name, () -> check(name, Files.readString(INPUTS.resolve(name)))));
+          .map(name ->
+              DynamicTest.dynamicTest(
+                  name, () -> check(name, Files.readString(INPUTS.resolve(name)))));
     }
   }
 
@@ -100,7 +99,8 @@ class ReportedClassesTest {
     world.run();
 
     assertThat(world.plan().upgrade().reason()).isEqualTo("MachineDeploymentsUpgradeDeferred");
-    assertThat(world.all(MachineHealthCheck.class).getFirst().getSpec().checks.unhealthyNodeConditions)
+    assertThat(
+            world.all(MachineHealthCheck.class).getFirst().getSpec().checks.unhealthyNodeConditions)
         .singleElement()
         .satisfies(condition -> assertThat(condition.timeoutSeconds).isEqualTo(60));
   }
@@ -116,7 +116,8 @@ class ReportedClassesTest {
     world.controlPlaneIsReady();
     world.run();
 
-    assertThat(world.all(KubeadmControlPlane.class).getFirst().getSpec().version).isEqualTo("v1.35.3");
+    assertThat(world.all(KubeadmControlPlane.class).getFirst().getSpec().version)
+        .isEqualTo("v1.35.3");
     assertThat(world.plan().upgrade().reason()).isEmpty();
   }
 }

@@ -62,10 +62,9 @@ class SecretRestrictionTest {
 
     assertThat(restriction.selectGuarded(aks.plan()))
         .hasSize(4)
-        .allSatisfy(
-            object ->
-                assertThatThrownBy(() -> restriction.requireUnchanged(object, List.of()))
-                    .hasMessageContaining("references Secret default/" + secret));
+        .allSatisfy(object ->
+            assertThatThrownBy(() -> restriction.requireUnchanged(object, List.of()))
+                .hasMessageContaining("references Secret default/" + secret));
     assertThat(aks.apply()).as("the objects that admission takes from a reader").isNotEmpty();
   }
 

@@ -143,7 +143,17 @@ class TopologyHoldTest {
         new ExampleClass(
             Files.readString(Path.of("src/test/resources/io/clusterapi/topology/plan/pools.yaml")));
     pools.run();
-    pools.cluster.getSpec().topology.workers.machinePools.getFirst().variables.overrides.getFirst().value =
+    pools
+            .cluster
+            .getSpec()
+            .topology
+            .workers
+            .machinePools
+            .getFirst()
+            .variables
+            .overrides
+            .getFirst()
+            .value =
         TextNode.valueOf("bye");
     List<PartRollout> parts = pools.apply(ClusterRollout.IDLE);
     assertThat(parts)
@@ -162,12 +172,12 @@ class TopologyHoldTest {
         (ObjectNode)
             Manifests.value(
                 """
-    apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
-    metadata:
-      managedFields:
-      - {manager: capi-topology, operation: Apply, apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, fieldsV1: {"f:spec": {"f:ntp": {"f:servers": {}}}}}
-    spec: {ntp: {servers: [a], enabled: true}, verbosity: 4}
-    """,
+                apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
+                metadata:
+                  managedFields:
+                  - {manager: capi-topology, operation: Apply, apiVersion: bootstrap.cluster.x-k8s.io/v1beta2, fieldsV1: {"f:spec": {"f:ntp": {"f:servers": {}}}}}
+                spec: {ntp: {servers: [a], enabled: true}, verbosity: 4}
+                """,
                 Limits.DEFAULT);
     ObjectNode desired = stored.deepCopy();
     desired.putObject("spec").put("format", "ignition");

@@ -340,7 +340,12 @@ class TopologyPlannerTest {
 
     assertThat(world.apply()).singleElement().asString().startsWith("MachineHealthCheck/");
     assertThat(
-            world.all(MachineHealthCheck.class).getFirst().getSpec().checks.nodeStartupTimeoutSeconds)
+            world
+                .all(MachineHealthCheck.class)
+                .getFirst()
+                .getSpec()
+                .checks
+                .nodeStartupTimeoutSeconds)
         .isEqualTo(60);
   }
 

@@ -84,7 +84,8 @@ class UpgradeHooksTest {
             """
             {"apiVersion":"hooks.runtime.cluster.x-k8s.io/v1alpha1","kind":"BeforeClusterUpgradeRequest",\
             "fromKubernetesVersion":"v1.33.9","toKubernetesVersion":"v1.34.6",\
-            "controlPlaneUpgrades":[{"version":"v1.34.6"}],"workersUpgrades":[{"version":"v1.34.6"}]}""");
+            "controlPlaneUpgrades":[{"version":"v1.34.6"}],"workersUpgrades":[{"version":"v1.34.6"}]}\
+            """);
   }
 
   /** A hook that fails gives the reason ReconcileFailed. The class does not list v1.36.0. */
@@ -124,7 +125,8 @@ class UpgradeHooksTest {
     }
 
     assertThat(new PendingHooks(world.cluster).allowsStep("v1.34.6")).isTrue();
-    assertThat(world.all(KubeadmControlPlane.class).getFirst().getSpec().version).isEqualTo("v1.33.9");
+    assertThat(world.all(KubeadmControlPlane.class).getFirst().getSpec().version)
+        .isEqualTo("v1.33.9");
     assertThat(world.plan().upgrade().hook()).isEmpty();
   }
 

@@ -267,12 +267,10 @@ class UpgradePlannerTest {
     assertThat(call.request().path("fromWorkersKubernetesVersion").asText()).isEqualTo("v1.32.1");
     ObjectNode answer = Mapper.json().createObjectNode();
     Map.of("controlPlaneUpgrades", forControlPlane, "workersUpgrades", forWorkers)
-        .forEach(
-            (field, steps) ->
-                Stream.of(steps.split(" "))
-                    .filter(step -> !step.isEmpty())
-                    .forEach(
-                        step -> answer.withArrayProperty(field).addObject().put("version", step)));
+        .forEach((field, steps) ->
+            Stream.of(steps.split(" "))
+                .filter(step -> !step.isEmpty())
+                .forEach(step -> answer.withArrayProperty(field).addObject().put("version", step)));
     external.accept(call, answer);
     return planner.get();
   }

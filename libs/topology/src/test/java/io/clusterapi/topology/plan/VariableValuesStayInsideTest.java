@@ -56,7 +56,16 @@ class VariableValuesStayInsideTest {
       })
   void aPatchCannotUseAVariable(String template, String problem) throws IOException {
     ExampleClass world = new ExampleClass();
-    var source = world.clusterClass.getSpec().patches.getFirst().definitions.getFirst().jsonPatches.getFirst();
+    var source =
+        world
+            .clusterClass
+            .getSpec()
+            .patches
+            .getFirst()
+            .definitions
+            .getFirst()
+            .jsonPatches
+            .getFirst();
     source.valueFrom.variable = null;
     source.valueFrom.template = template;
 

@@ -108,11 +108,10 @@ class GoTemplateTest {
 
   @Test
   void countsTheLinesOfALongTemplate() {
-    assertThatThrownBy(
-            () ->
-                GoTemplate.parse("a\nb: {{ .name }}\n\nc: {{ .name.x }}\n")
-                    .render(VARIABLES, new Budget())
-                    .text())
+    assertThatThrownBy(() ->
+            GoTemplate.parse("a\nb: {{ .name }}\n\nc: {{ .name.x }}\n")
+                .render(VARIABLES, new Budget())
+                .text())
         .isInstanceOfSatisfying(
             TemplateFailure.class, failure -> assertThat(failure.line()).isEqualTo(4));
   }

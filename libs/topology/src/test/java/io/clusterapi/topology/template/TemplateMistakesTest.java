@@ -68,10 +68,9 @@ class TemplateMistakesTest {
         "{{ semverCompare `>=1.2.3-01` `1.2.3` }}|semverCompare expects version constraints with a valid pre-release, such as \">= 1.33.0-rc.1\", found \">=1.2.3-01\"; remove leading zeros and empty parts",
       })
   void aMistakeIsExplainedWithItsLine(String template, String problem) {
-    assertThatThrownBy(
-            () ->
-                GoTemplate.parse("\n" + template)
-                    .render(Mapper.json().createObjectNode(), new Budget()))
+    assertThatThrownBy(() ->
+            GoTemplate.parse("\n" + template)
+                .render(Mapper.json().createObjectNode(), new Budget()))
         .hasMessage(problem)
         .isInstanceOfSatisfying(
             TemplateFailure.class, failure -> assertThat(failure.line()).isEqualTo(2));

@@ -160,8 +160,7 @@ class NextEditsTest implements ClusterGroups {
 
   private UpgradeAnswer answer(String to) {
     return UpgradeAnswer.of(
-        new UpgradeFacts(
-            this, (_, _, _, name) -> Optional.ofNullable(objects.get(name))),
+        new UpgradeFacts(this, (_, _, _, name) -> Optional.ofNullable(objects.get(name))),
         new UpgradeRequest(to, List.of(), Map.of(), false).checked(),
         50);
   }

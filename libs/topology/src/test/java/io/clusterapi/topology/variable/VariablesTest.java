@@ -158,24 +158,24 @@ class VariablesTest {
     ObjectNode tree =
         yaml(
             """
-      variables:
-      - name: v
-        schema:
-          openAPIV3Schema:
-            type: object
-            properties:
-              max-pods: {type: integer}
-              namespace: {type: string}
-              absent: {type: string}
-              timeout: {type: string, format: duration}
-              since: {type: string, format: date}
-              tags: {type: object, additionalProperties: {type: string}}
-              disks:
-                type: array
-                x-kubernetes-list-type: map
-                x-kubernetes-list-map-keys: [size]
-                items: {type: object, properties: {size: {type: integer}}}
-      """);
+            variables:
+            - name: v
+              schema:
+                openAPIV3Schema:
+                  type: object
+                  properties:
+                    max-pods: {type: integer}
+                    namespace: {type: string}
+                    absent: {type: string}
+                    timeout: {type: string, format: duration}
+                    since: {type: string, format: date}
+                    tags: {type: object, additionalProperties: {type: string}}
+                    disks:
+                      type: array
+                      x-kubernetes-list-type: map
+                      x-kubernetes-list-map-keys: [size]
+                      items: {type: object, properties: {size: {type: integer}}}
+            """);
     tree.withArray("/variables/0/schema/openAPIV3Schema/x-kubernetes-validations")
         .addObject()
         .put("rule", rule);
@@ -183,10 +183,10 @@ class VariablesTest {
     ObjectNode topology =
         yaml(
             """
-      variables:
-      - name: v
-        value: {max-pods: 110, namespace: a, timeout: 90s, since: '2024-05-01', tags: {a: b}, disks: [{size: 2}, {size: 2}]}
-      """);
+            variables:
+            - name: v
+              value: {max-pods: 110, namespace: a, timeout: 90s, since: '2024-05-01', tags: {a: b}, disks: [{size: 2}, {size: 2}]}
+            """);
 
     assertThat(VariableType.problems(spec.variables.getFirst(), "v", new Budget())).isEmpty();
     assertThat(Variables.complete(spec, topology, Optional.empty(), new Budget())).isEmpty();

@@ -84,29 +84,27 @@ final class AddressRace<T> {
     lookedUp = true;
     pending++;
     call(resolver)
-        .onComplete(
-            addresses -> {
-              pending--;
-              if (addresses.failed()) {
-                recordFailure(addresses.cause());
-              } else {
-                untried.addAll(addresses.result());
-                untried.remove(preferred);
-              }
-              tryNext();
-            });
+        .onComplete(addresses -> {
+          pending--;
+          if (addresses.failed()) {
+            recordFailure(addresses.cause());
+          } else {
+            untried.addAll(addresses.result());
+            untried.remove(preferred);
+          }
+          tryNext();
+        });
   }
 
   private void connect(String address) {
     pending++;
     long headStart = vertx.setTimer(HEAD_START_MILLIS, _ -> tryNext());
     call(() -> connector.apply(address))
-        .onComplete(
-            attempt -> {
-              vertx.cancelTimer(headStart);
-              pending--;
-              finish(address, attempt);
-            });
+        .onComplete(attempt -> {
+          vertx.cancelTimer(headStart);
+          pending--;
+          finish(address, attempt);
+        });
   }
 
   private void finish(String address, AsyncResult<T> attempt) {

@@ -184,16 +184,15 @@ public final class ApiConnection implements AutoCloseable {
     String action = "probe " + cluster;
     return new BoundedRead(path, MAX_PROBE_BYTES, settings.probeTimeout(), sink)
         .send(action, timers(), endpoint.open(request(path, Map.of())))
-        .handle(
-            (_, failure) -> {
-              if (failure == null) {
-                return null;
-              }
-              if (WorkloadException.isTimeout(failure)) {
-                endpoint.reconnect();
-              }
-              throw WorkloadException.of(action, failure);
-            });
+        .handle((_, failure) -> {
+          if (failure == null) {
+            return null;
+          }
+          if (WorkloadException.isTimeout(failure)) {
+            endpoint.reconnect();
+          }
+          throw WorkloadException.of(action, failure);
+        });
   }
 
   /** Reads a small object without blocking. A failure leaves the connection open. */

@@ -34,16 +34,15 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
         timers.after(timeout, () -> done.completeExceptionally(new TimeoutException()));
     opened
         .onFailure(done::completeExceptionally)
-        .onSuccess(
-            request -> {
-              request.exceptionHandler(done::completeExceptionally);
-              // Before the request leaves: a later handler could miss the first pieces.
-              request
-                  .response()
-                  .onFailure(done::completeExceptionally)
-                  .onSuccess(response -> receive(action, response, done));
-              request.end();
-            });
+        .onSuccess(request -> {
+          request.exceptionHandler(done::completeExceptionally);
+          // Before the request leaves: a later handler could miss the first pieces.
+          request
+              .response()
+              .onFailure(done::completeExceptionally)
+              .onSuccess(response -> receive(action, response, done));
+          request.end();
+        });
     return done.whenComplete(
             (_, failure) -> {
               cancelDeadline.run();
@@ -51,14 +50,12 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
                 opened.onSuccess(HttpClientRequest::reset);
               }
             })
-        .thenAccept(
-            code -> {
-              if (code != 200) {
-                throw new WorkloadException(
-                    WorkloadException.problemOf(code),
-                    action + ": the API server answered " + code);
-              }
-            });
+        .thenAccept(code -> {
+          if (code != 200) {
+            throw new WorkloadException(
+                WorkloadException.problemOf(code), action + ": the API server answered " + code);
+          }
+        });
   }
 
   private void receive(
@@ -67,21 +64,20 @@ public record BoundedRead(String path, long maxBytes, Duration timeout, Consumer
     int code = response.statusCode();
     AtomicLong bytes = new AtomicLong();
     response.endHandler(_ -> done.complete(code));
-    response.handler(
-        piece -> {
-          try {
-            if (bytes.addAndGet(piece.length()) > maxBytes) {
-              throw new WorkloadException(
-                  WorkloadException.Problem.OTHER,
-                  "%s: the answer exceeds %d MiB".formatted(action, maxBytes >> 20));
-            }
-            if (code == 200 && !done.isDone()) {
-              sink.accept(piece);
-            }
-          } catch (RuntimeException refused) {
-            done.completeExceptionally(refused);
-          }
-        });
+    response.handler(piece -> {
+      try {
+        if (bytes.addAndGet(piece.length()) > maxBytes) {
+          throw new WorkloadException(
+              WorkloadException.Problem.OTHER,
+              "%s: the answer exceeds %d MiB".formatted(action, maxBytes >> 20));
+        }
+        if (code == 200 && !done.isDone()) {
+          sink.accept(piece);
+        }
+      } catch (RuntimeException refused) {
+        done.completeExceptionally(refused);
+      }
+    });
   }
 
   String describe() {

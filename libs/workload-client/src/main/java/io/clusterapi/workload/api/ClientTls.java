@@ -68,11 +68,10 @@ final class ClientTls {
 
     Trust(String authorities, boolean insecure) {
       manager =
-          new Parsed<>(
-              () ->
-                  authorities == null || insecure
-                      ? withoutAuthorities(insecure)
-                      : Tls.trustManager(Pem.certificates(authorities)));
+          new Parsed<>(() ->
+              authorities == null || insecure
+                  ? withoutAuthorities(insecure)
+                  : Tls.trustManager(Pem.certificates(authorities)));
     }
 
     private static X509ExtendedTrustManager withoutAuthorities(boolean insecure) {

@@ -173,27 +173,24 @@ final class EndpointClient {
     }
     return openRequest(() -> upgrades, request)
         .compose(opened -> opened.exceptionHandler(_ -> {}).connect())
-        .compose(
-            response -> {
-              if (response.statusCode() == 101) {
-                return Future.succeededFuture(response.netSocket());
-              }
-              response.request().connection().close();
-              return Future.failedFuture("the API server answered " + response.statusCode());
-            });
+        .compose(response -> {
+          if (response.statusCode() == 101) {
+            return Future.succeededFuture(response.netSocket());
+          }
+          response.request().connection().close();
+          return Future.failedFuture("the API server answered " + response.statusCode());
+        });
   }
 
   private <T> Future<T> connect(Function<String, Future<T>> connector, Consumer<T> closer) {
     return new AddressRace<>(vertx, this::resolve, connector, closer)
         .start(lastGoodAddress)
-        .recover(
-            failure ->
-                Future.failedFuture(proxy.map(used -> used.explain(failure)).orElse(failure)))
-        .map(
-            winner -> {
-              lastGoodAddress = winner.address();
-              return winner.connection();
-            });
+        .recover(failure ->
+            Future.failedFuture(proxy.map(used -> used.explain(failure)).orElse(failure)))
+        .map(winner -> {
+          lastGoodAddress = winner.address();
+          return winner.connection();
+        });
   }
 
   private Future<List<String>> resolve() {
@@ -206,15 +203,14 @@ final class EndpointClient {
     String last = silentAddress;
     return resolved
         .future()
-        .map(
-            addresses ->
-                addresses.stream()
-                    .map(address -> address.getAddress().getHostAddress())
-                    .map(address -> address.contains(":") ? "[" + address + "]" : address)
-                    .distinct()
-                    .sorted(Comparator.comparing(address -> address.equals(last)))
-                    .limit(MAX_ADDRESSES)
-                    .toList());
+        .map(addresses ->
+            addresses.stream()
+                .map(address -> address.getAddress().getHostAddress())
+                .map(address -> address.contains(":") ? "[" + address + "]" : address)
+                .distinct()
+                .sorted(Comparator.comparing(address -> address.equals(last)))
+                .limit(MAX_ADDRESSES)
+                .toList());
   }
 
   private HttpClientRequest trackConnection(HttpClientRequest request) {
@@ -251,11 +247,10 @@ final class EndpointClient {
     CompletableFuture<Buffer> answered = answer.future().toCompletionStage().toCompletableFuture();
     Runnable cancelDeadline =
         timers.after(timeout, () -> answered.completeExceptionally(new TimeoutException()));
-    return answered.handle(
-        (_, failure) -> {
-          cancelDeadline.run();
-          return failure != null && http2Connections.remove(connection) && reconnect();
-        });
+    return answered.handle((_, failure) -> {
+      cancelDeadline.run();
+      return failure != null && http2Connections.remove(connection) && reconnect();
+    });
   }
 
   /**

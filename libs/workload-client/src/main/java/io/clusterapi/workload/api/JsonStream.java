@@ -51,13 +51,12 @@ final class JsonStream {
     long timer =
         connection.vertx().setTimer(deadline.toMillis(), _ -> stream.fail(new TimeoutException()));
     opened.onSuccess(stream::send).onFailure(stream::fail);
-    stream.ended.whenComplete(
-        (_, failure) -> {
-          connection.vertx().cancelTimer(timer);
-          if (failure != null) {
-            opened.onSuccess(HttpClientRequest::reset);
-          }
-        });
+    stream.ended.whenComplete((_, failure) -> {
+      connection.vertx().cancelTimer(timer);
+      if (failure != null) {
+        opened.onSuccess(HttpClientRequest::reset);
+      }
+    });
     return stream.ended;
   }
 
@@ -81,15 +80,13 @@ final class JsonStream {
   private void receive(HttpClientResponse response) {
     int code = response.statusCode();
     response.exceptionHandler(this::fail);
-    response.handler(
-        piece -> {
-          response.pause();
-          execute(
-              () -> {
-                take(code, piece);
-                response.resume();
-              });
-        });
+    response.handler(piece -> {
+      response.pause();
+      execute(() -> {
+        take(code, piece);
+        response.resume();
+      });
+    });
     response.endHandler(_ -> execute(() -> finish(code)));
   }
 

@@ -191,9 +191,8 @@ record Kubeconfig(
         .map(NamedContext::getContext)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElseThrow(
-            () ->
-                refusal("current-context does not match any entry of contexts in the kubeconfig"));
+        .orElseThrow(() ->
+            refusal("current-context does not match any entry of contexts in the kubeconfig"));
   }
 
   private static Cluster cluster(Config config, String name) {
@@ -203,10 +202,9 @@ record Kubeconfig(
             .map(NamedCluster::getCluster)
             .filter(Objects::nonNull)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    refusal(
-                        "the cluster of the current context is not listed under clusters in the kubeconfig"));
+            .orElseThrow(() ->
+                refusal(
+                    "the cluster of the current context is not listed under clusters in the kubeconfig"));
     if (cluster.getServer() == null || cluster.getServer().isEmpty()) {
       throw refusal("clusters[].cluster.server is missing in the kubeconfig");
     }
@@ -219,10 +217,8 @@ record Kubeconfig(
         .map(NamedAuthInfo::getUser)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElseThrow(
-            () ->
-                refusal(
-                    "the user of the current context is not listed under users in the kubeconfig"));
+        .orElseThrow(() ->
+            refusal("the user of the current context is not listed under users in the kubeconfig"));
   }
 
   private static void refuseUnsafeFields(Cluster cluster, AuthInfo user) {

@@ -79,13 +79,12 @@ public final class ListAndWatch implements AutoCloseable {
    */
   @SuppressWarnings("FutureReturnValueIgnored")
   public void start(Consumer<Throwable> onFailure) {
-    ended.whenComplete(
-        (_, failure) -> {
-          cancelRequest();
-          if (failure != null) {
-            onFailure.accept(failure);
-          }
-        });
+    ended.whenComplete((_, failure) -> {
+      cancelRequest();
+      if (failure != null) {
+        onFailure.accept(failure);
+      }
+    });
     guarded(() -> list(""));
   }
 
@@ -185,14 +184,13 @@ public final class ListAndWatch implements AutoCloseable {
     if (ended.isDone()) {
       cancelRequest();
     }
-    sent.whenComplete(
-        (_, failure) -> {
-          if (failure == null) {
-            guarded(next);
-          } else {
-            ended.completeExceptionally(failure);
-          }
-        });
+    sent.whenComplete((_, failure) -> {
+      if (failure == null) {
+        guarded(next);
+      } else {
+        ended.completeExceptionally(failure);
+      }
+    });
   }
 
   private void guarded(Runnable step) {

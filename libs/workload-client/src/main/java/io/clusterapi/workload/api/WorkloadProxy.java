@@ -43,12 +43,11 @@ final class WorkloadProxy {
   static String normalize(String entry) {
     return parse(entry.strip())
         .filter(proxy -> proxy.url.getUserInfo() == null)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    ("%s: write each entry as %s; proxy credentials belong in the cluster's"
-                            + " kubeconfig")
-                        .formatted(SETTING, FORM)))
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                ("%s: write each entry as %s; proxy credentials belong in the cluster's"
+                        + " kubeconfig")
+                    .formatted(SETTING, FORM)))
         .toString();
   }
 
@@ -59,12 +58,11 @@ final class WorkloadProxy {
   static WorkloadProxy require(String proxyUrl, String server, List<String> allowed) {
     WorkloadProxy proxy =
         parse(proxyUrl)
-            .orElseThrow(
-                () ->
-                    refusal(
-                        "is not of the form "
-                            + FORM
-                            + "; correct it, and percent-encode any user name and password"));
+            .orElseThrow(() ->
+                refusal(
+                    "is not of the form "
+                        + FORM
+                        + "; correct it, and percent-encode any user name and password"));
     if (!allowed.contains(proxy.toString())) {
       throw refusal(
           "specifies the proxy %s, which is not allowed; ask the operator to add it to %s"
@@ -86,11 +84,10 @@ final class WorkloadProxy {
     try {
       // After an unencoded "/", "?" or "#" in a login, a part of the login would pass for the host.
       return Optional.of(new URI(text))
-          .filter(
-              url ->
-                  text.matches("(?i)(http|socks5h?)://[^/?#]+/?")
-                      && url.getHost() != null
-                      && url.getPort() <= 65535)
+          .filter(url ->
+              text.matches("(?i)(http|socks5h?)://[^/?#]+/?")
+                  && url.getHost() != null
+                  && url.getPort() <= 65535)
           .map(WorkloadProxy::new);
     } catch (URISyntaxException _) {
       return Optional.empty();

@@ -92,11 +92,10 @@ public final class Apply {
   public static List<ObjectNode> sorted(List<ObjectNode> objects) {
     List<ObjectNode> sorted = new ArrayList<>(objects);
     sorted.sort(
-        Comparator.comparingInt(
-            object -> {
-              int at = KINDS_FIRST.indexOf(object.path("kind").asText());
-              return at < 0 ? KINDS_FIRST.size() : at;
-            }));
+        Comparator.comparingInt(object -> {
+          int at = KINDS_FIRST.indexOf(object.path("kind").asText());
+          return at < 0 ? KINDS_FIRST.size() : at;
+        }));
     return sorted;
   }
 
@@ -130,11 +129,7 @@ public final class Apply {
 
   /** A timeout may be that of one object's webhook, whose Pods are among the later objects. */
   private boolean answersProbe() {
-    return connection
-        .probe()
-        .handle((_, failure) -> failure == null)
-        .toCompletableFuture()
-        .join();
+    return connection.probe().handle((_, failure) -> failure == null).toCompletableFuture().join();
   }
 
   private Outcome applyOne(ObjectNode exported, Mode mode) {
@@ -178,11 +173,10 @@ public final class Apply {
     GenericKubernetesResource existing = connection.call("get " + description, resource::get);
     if (existing != null && mode == Mode.APPLY_ANEW) {
       FieldOwnership.takeOverPatch(existing.getMetadata())
-          .ifPresent(
-              patch ->
-                  connection.call(
-                      "take over " + description,
-                      () -> resource.patch(PatchContext.of(PatchType.JSON), patch)));
+          .ifPresent(patch ->
+              connection.call(
+                  "take over " + description,
+                  () -> resource.patch(PatchContext.of(PatchType.JSON), patch)));
     }
     GenericKubernetesResource after =
         connection.call("apply " + description, () -> send(object, resource, existing != null));

@@ -125,9 +125,8 @@ public final class CoreDns {
   private static ObjectNode templatePatch(Optional<CoreDnsImage> image, String volume, String key) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode pod = patch.putObject("spec").putObject("template").putObject("spec");
-    image.ifPresent(
-        next ->
-            pod.putArray("containers").addObject().put("name", NAME).put("image", next.toString()));
+    image.ifPresent(next ->
+        pod.putArray("containers").addObject().put("name", NAME).put("image", next.toString()));
     if (!volume.isEmpty()) {
       pod.putArray("volumes")
           .addObject()

@@ -204,9 +204,8 @@ public final class Etcd {
     }
     EtcdMember leader =
         view.leader()
-            .orElseThrow(
-                () ->
-                    new WorkloadException(Problem.OTHER, "etcd of " + cluster + " has no leader"));
+            .orElseThrow(() ->
+                new WorkloadException(Problem.OTHER, "etcd of " + cluster + " has no leader"));
     // Only the leader accepts this request.
     callAnyMember(
         List.of(leader.name()),
@@ -276,13 +275,10 @@ public final class Etcd {
             .getAlarmsList()
             .stream()
             .filter(a -> a.getAlarm() != AlarmType.NONE)
-            .map(
-                a ->
-                    new EtcdView.Alarm(
-                        a.getMemberID(),
-                        a.getAlarmValue() == CORRUPT
-                            ? EtcdView.Alarm.CORRUPT
-                            : a.getAlarm().name()))
+            .map(a ->
+                new EtcdView.Alarm(
+                    a.getMemberID(),
+                    a.getAlarmValue() == CORRUPT ? EtcdView.Alarm.CORRUPT : a.getAlarm().name()))
             .toList();
     return new EtcdView(
         session.nodeName(),

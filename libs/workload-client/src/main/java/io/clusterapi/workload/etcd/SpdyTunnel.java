@@ -42,18 +42,16 @@ final class SpdyTunnel implements EtcdTunnels.Tunnel {
     this.pod = pod;
     this.port = port;
     this.listener = connection.vertx().createNetServer();
-    listener.connectHandler(
-        local -> {
-          local.pause();
-          connection
-              .upgrade("/api/v1/namespaces/kube-system/pods/" + pod + "/portforward", UPGRADE)
-              .onSuccess(remote -> new Relay(local, remote).start())
-              .onFailure(
-                  refusal -> {
-                    failure = refusal;
-                    local.close();
-                  });
-        });
+    listener.connectHandler(local -> {
+      local.pause();
+      connection
+          .upgrade("/api/v1/namespaces/kube-system/pods/" + pod + "/portforward", UPGRADE)
+          .onSuccess(remote -> new Relay(local, remote).start())
+          .onFailure(refusal -> {
+            failure = refusal;
+            local.close();
+          });
+    });
     connection.call(
         "port-forward to pod kube-system/" + pod,
         () -> listener.listen(0, "127.0.0.1").toCompletionStage().toCompletableFuture().join());
@@ -93,10 +91,8 @@ final class SpdyTunnel implements EtcdTunnels.Tunnel {
     }
 
     void start() {
-      local.handler(
-          bytes ->
-              send(
-                  new DefaultSpdyDataFrame(DATA_STREAM, Unpooled.wrappedBuffer(bytes.getBytes()))));
+      local.handler(bytes ->
+          send(new DefaultSpdyDataFrame(DATA_STREAM, Unpooled.wrappedBuffer(bytes.getBytes()))));
       local.closeHandler(_ -> remote.close());
       local.drainHandler(_ -> remote.resume());
       local.exceptionHandler(_ -> remote.close());

@@ -185,12 +185,11 @@ public record NodeObservation(
   private static Map<String, String> nonNull(Map<String, String> map) {
     Map<String, String> present = new TreeMap<>();
     if (map != null) {
-      map.forEach(
-          (key, value) -> {
-            if (value != null) {
-              present.put(key, common(value));
-            }
-          });
+      map.forEach((key, value) -> {
+        if (value != null) {
+          present.put(key, common(value));
+        }
+      });
     }
     return present;
   }

@@ -162,22 +162,20 @@ public final class NodeWatch implements AutoCloseable {
       @Override
       public void deleted(ObjectNode object) {
         String name = object.at("/metadata/name").asText();
-        ifCurrent(
-            () -> {
-              if (nodes.remove(name) != null) {
-                listener.gone(name);
-              }
-            });
+        ifCurrent(() -> {
+          if (nodes.remove(name) != null) {
+            listener.gone(name);
+          }
+        });
       }
 
       @Override
       public void listed() {
-        ifCurrent(
-            () -> {
-              listed = true;
-              listedAt = System.nanoTime();
-              listener.listed(List.copyOf(nodes.values()));
-            });
+        ifCurrent(() -> {
+          listed = true;
+          listedAt = System.nanoTime();
+          listener.listed(List.copyOf(nodes.values()));
+        });
       }
     }
 

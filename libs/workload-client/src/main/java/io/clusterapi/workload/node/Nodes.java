@@ -300,12 +300,11 @@ public final class Nodes {
         patch.putNull(key);
       }
     }
-    set.forEach(
-        (key, value) -> {
-          if (!value.equals(current.get(key))) {
-            patch.put(key, value);
-          }
-        });
+    set.forEach((key, value) -> {
+      if (!value.equals(current.get(key))) {
+        patch.put(key, value);
+      }
+    });
     return patch;
   }
 }

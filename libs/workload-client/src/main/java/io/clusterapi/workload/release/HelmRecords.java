@@ -200,16 +200,15 @@ public final class HelmRecords {
     list().stream()
         .skip(kept)
         .filter(revision -> !revision.isDeployed())
-        .forEach(
-            revision ->
-                api.callIfPresent(
-                    "delete an old revision of release " + name,
-                    () ->
-                        api.client()
-                            .secrets()
-                            .inNamespace(namespace)
-                            .withName(revision.secret())
-                            .delete()));
+        .forEach(revision ->
+            api.callIfPresent(
+                "delete an old revision of release " + name,
+                () ->
+                    api.client()
+                        .secrets()
+                        .inNamespace(namespace)
+                        .withName(revision.secret())
+                        .delete()));
   }
 
   /** Names the first object of the release that is not ready. */

@@ -33,17 +33,16 @@ public final class AnyObjects {
   /** Empty if the cluster does not serve the kind. It does not block. */
   public CompletionStage<Optional<Resource>> find(String apiVersion, String kind) {
     return api.fetch(root(apiVersion))
-        .handle(
-            (body, failure) -> {
-              if (failure == null) {
-                return findIn(body, apiVersion, kind);
-              }
-              WorkloadException known = WorkloadException.of("look up " + apiVersion, failure);
-              if (known.problem() != WorkloadException.Problem.NOT_FOUND) {
-                throw known;
-              }
-              return Optional.empty();
-            });
+        .handle((body, failure) -> {
+          if (failure == null) {
+            return findIn(body, apiVersion, kind);
+          }
+          WorkloadException known = WorkloadException.of("look up " + apiVersion, failure);
+          if (known.problem() != WorkloadException.Problem.NOT_FOUND) {
+            throw known;
+          }
+          return Optional.empty();
+        });
   }
 
   private static Optional<Resource> findIn(Buffer discovery, String apiVersion, String kind) {

@@ -50,11 +50,9 @@ final class MetricsReader implements Consumer<Buffer> {
           WorkloadException.Problem.OTHER, "the response contains no API server metrics");
     }
     List<ApiUsage.Api> apis = new ArrayList<>();
-    removals.forEach(
-        (api, minor) ->
-            apis.add(
-                new ApiUsage.Api(
-                    api, minor, finished.getOrDefault(api, 0L), watched.contains(api))));
+    removals.forEach((api, minor) ->
+        apis.add(
+            new ApiUsage.Api(api, minor, finished.getOrDefault(api, 0L), watched.contains(api))));
     return new ApiUsage(Optional.ofNullable(startedAt), apis);
   }
 

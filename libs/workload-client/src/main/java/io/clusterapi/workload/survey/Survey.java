@@ -57,13 +57,12 @@ public final class Survey {
             "status.expectedPods",
             "status.currentHealthy",
             "status.disruptionsAllowed")
-        .map(
-            item ->
-                new Budget(
-                    item.get(0) + "/" + item.get(1),
-                    number(item.get(2)),
-                    number(item.get(3)),
-                    number(item.get(4))))
+        .map(item ->
+            new Budget(
+                item.get(0) + "/" + item.get(1),
+                number(item.get(2)),
+                number(item.get(3)),
+                number(item.get(4))))
         .toList();
   }
 

@@ -61,10 +61,9 @@ class CoreDnsImageTest {
 
   @Test
   void aTagThatMayNotReadTheCorefileIsRefused() {
-    assertThatThrownBy(
-            () ->
-                CoreDnsImage.of("a.io/coredns:v1.12.0")
-                    .upgraded(new Wanted("v1.34.0", "", "", "v1.9.3")))
+    assertThatThrownBy(() ->
+            CoreDnsImage.of("a.io/coredns:v1.12.0")
+                .upgraded(new Wanted("v1.34.0", "", "", "v1.9.3")))
         .isInstanceOf(CorefileException.class)
         .hasMessageContaining("clusterConfiguration.dns.imageTag is v1.9.3")
         .hasMessageContaining("runs v1.12.0");
@@ -72,10 +71,9 @@ class CoreDnsImageTest {
 
   @Test
   void aTagForAnImageOfUnknownVersionIsRefused() {
-    assertThatThrownBy(
-            () ->
-                CoreDnsImage.of("a.io/coredns:latest")
-                    .upgraded(new Wanted("v1.34.0", "", "", "v1.11.3")))
+    assertThatThrownBy(() ->
+            CoreDnsImage.of("a.io/coredns:latest")
+                .upgraded(new Wanted("v1.34.0", "", "", "v1.11.3")))
         .hasMessageContaining("a.io/coredns:latest");
   }
 }

@@ -97,21 +97,20 @@ class SpdyTunnelTest {
 
   private void serve(NetSocket socket) {
     EmbeddedChannel codec = new EmbeddedChannel(new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
-    socket.handler(
-        bytes -> {
-          codec.writeInbound(Unpooled.wrappedBuffer(bytes.getBytes()));
-          for (Object frame = codec.readInbound(); frame != null; frame = codec.readInbound()) {
-            if (frame instanceof SpdySynStreamFrame open) {
-              streams.add(open.headers().get("streamtype") + " " + open.headers().get("port"));
-              codec.writeOutbound(new DefaultSpdySynReplyFrame(open.streamId()));
-            } else {
-              codec.writeOutbound(frame);
-            }
-          }
-          for (ByteBuf out = codec.readOutbound(); out != null; out = codec.readOutbound()) {
-            socket.write(Buffer.buffer(ByteBufUtil.getBytes(out)));
-            out.release();
-          }
-        });
+    socket.handler(bytes -> {
+      codec.writeInbound(Unpooled.wrappedBuffer(bytes.getBytes()));
+      for (Object frame = codec.readInbound(); frame != null; frame = codec.readInbound()) {
+        if (frame instanceof SpdySynStreamFrame open) {
+          streams.add(open.headers().get("streamtype") + " " + open.headers().get("port"));
+          codec.writeOutbound(new DefaultSpdySynReplyFrame(open.streamId()));
+        } else {
+          codec.writeOutbound(frame);
+        }
+      }
+      for (ByteBuf out = codec.readOutbound(); out != null; out = codec.readOutbound()) {
+        socket.write(Buffer.buffer(ByteBufUtil.getBytes(out)));
+        out.release();
+      }
+    });
   }
 }

@@ -193,19 +193,18 @@ class NodeWatchTest {
 
   @Test
   void aServerThatEndsEachWatchAtOnceIsNotAskedWithoutAPause() {
-    comesBackAfter(
-        () -> {
-          // The watch that is open may have lasted long enough.
-          faults.put(
-              "watch nodes",
-              answer -> {
-                if (known.failures.isEmpty()) {
-                  faults.put("watch nodes", HttpServerResponse::end);
-                }
-                answer.end();
-              });
-          watches.get("nodes").end();
-        });
+    comesBackAfter(() -> {
+      // The watch that is open may have lasted long enough.
+      faults.put(
+          "watch nodes",
+          answer -> {
+            if (known.failures.isEmpty()) {
+              faults.put("watch nodes", HttpServerResponse::end);
+            }
+            answer.end();
+          });
+      watches.get("nodes").end();
+    });
   }
 
   @Test
@@ -333,17 +332,17 @@ class NodeWatchTest {
 
   private static String controlPlane(String name, String ready) {
     return """
-        {"metadata":{"name":"%s","labels":{"%s":""}},"status":{"conditions":[
-         {"type":"Ready","status":"%s","lastHeartbeatTime":"2026-03-01T10:00:00Z"}]}}
-        """
+    {"metadata":{"name":"%s","labels":{"%s":""}},"status":{"conditions":[
+     {"type":"Ready","status":"%s","lastHeartbeatTime":"2026-03-01T10:00:00Z"}]}}
+    """
         .formatted(name, NodeObservation.CONTROL_PLANE_LABEL, ready);
   }
 
   private static String staticPod(String component, String node) {
     return """
-        {"metadata":{"name":"%s-%s"},"spec":{"nodeName":"%s"},
-         "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}
-        """
+    {"metadata":{"name":"%s-%s"},"spec":{"nodeName":"%s"},
+     "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}
+    """
         .formatted(component, node, node);
   }
 }

@@ -144,15 +144,14 @@ class NodesTest {
     api.direct()
         .nodes()
         .withName("n1")
-        .editStatus(
-            node ->
-                new NodeBuilder(node)
-                    .editOrNewStatus()
-                    .withNewNodeInfo()
-                    .withBootID("second")
-                    .endNodeInfo()
-                    .endStatus()
-                    .build());
+        .editStatus(node ->
+            new NodeBuilder(node)
+                .editOrNewStatus()
+                .withNewNodeInfo()
+                .withBootID("second")
+                .endNodeInfo()
+                .endStatus()
+                .build());
     String uid = api.direct().nodes().withName("n1").get().getMetadata().getUid();
 
     assertThat(connection.nodes().deleteOfHost("n1", "former", "second")).isFalse();

@@ -58,19 +58,18 @@ class SurveyTest {
     ports.put("a", listen(request -> request.response().end("process_start_time_seconds 5\n")));
     ports.put("b", listen(request -> request.response().end(METRICS)));
     Survey survey =
-        survey(
-            request ->
-                request
-                    .response()
-                    .end(
-                        request.path().endsWith("nodes")
-                            ? nodes
-                            : """
-        {"items":[{"metadata":{"name":"kube-apiserver-a"},"spec":{"nodeName":"a"}},
-                  {"metadata":{"name":"kube-apiserver-gone"},"spec":{"nodeName":"gone"}},
-                  {"metadata":{"name":"lookalike"},"spec":{"nodeName":"c"}},
-                  {"metadata":{"name":"kube-apiserver-b"},"spec":{"nodeName":"b"}}]}
-        """));
+        survey(request ->
+            request
+                .response()
+                .end(
+                    request.path().endsWith("nodes")
+                        ? nodes
+                        : """
+                        {"items":[{"metadata":{"name":"kube-apiserver-a"},"spec":{"nodeName":"a"}},
+                                  {"metadata":{"name":"kube-apiserver-gone"},"spec":{"nodeName":"gone"}},
+                                  {"metadata":{"name":"lookalike"},"spec":{"nodeName":"c"}},
+                                  {"metadata":{"name":"kube-apiserver-b"},"spec":{"nodeName":"b"}}]}
+                        """));
 
     assertThat(survey.listApiServers()).containsExactly("a", "b");
     assertThat(survey.readUsage("a").apis()).isEmpty();
@@ -90,14 +89,13 @@ class SurveyTest {
          "metadata":{"name":"%s","annotations":{"cluster.x-k8s.io/owner-name":"md"}}}]}
         """;
     Survey survey =
-        survey(
-            request ->
-                request
-                    .response()
-                    .end(
-                        "x+=".equals(request.getParam("continue"))
-                            ? page.formatted("", "b")
-                            : page.formatted("x+=", "a")));
+        survey(request ->
+            request
+                .response()
+                .end(
+                    "x+=".equals(request.getParam("continue"))
+                        ? page.formatted("", "b")
+                        : page.formatted("x+=", "a")));
 
     assertThat(survey.listKubelets())
         .containsExactly(
@@ -119,13 +117,12 @@ class SurveyTest {
             "{\"metadata\":{\"continue\":\"again\"}}",
             "not readable",
             "{\"items\":[{")
-        .forEach(
-            (message, body) -> {
-              answer.set(body);
-              assertThatThrownBy(survey::listBudgets)
-                  .isInstanceOf(WorkloadException.class)
-                  .hasMessageContaining(message);
-            });
+        .forEach((message, body) -> {
+          answer.set(body);
+          assertThatThrownBy(survey::listBudgets)
+              .isInstanceOf(WorkloadException.class)
+              .hasMessageContaining(message);
+        });
   }
 
   @Test

@@ -56,12 +56,11 @@ public class BridgeService implements ServiceDefinition {
 
   @Override
   public List<ClusterPlanner> clusterPlanners() {
-    return List.of(
-        snapshot ->
-            snapshot.key().isShared()
-                ? TemplateRecords.plan(snapshot, host.listTemplates(snapshot.namespace()))
-                : BridgePlanner.plan(
-                    ROLES, LeftVersions.ofProcess(), snapshot, host.openView(snapshot.key())));
+    return List.of(snapshot ->
+        snapshot.key().isShared()
+            ? TemplateRecords.plan(snapshot, host.listTemplates(snapshot.namespace()))
+            : BridgePlanner.plan(
+                ROLES, LeftVersions.ofProcess(), snapshot, host.openView(snapshot.key())));
   }
 
   @Override

@@ -102,12 +102,11 @@ public class HostCache implements HostView {
     for (Objects objects : kinds.values()) {
       if (objects.definition.isTemplate()) {
         complete &= objects.watch.obstacle().isEmpty();
-        objects.byName.forEach(
-            (name, template) -> {
-              if (name.namespace().equals(namespace)) {
-                templates.put(name, template);
-              }
-            });
+        objects.byName.forEach((name, template) -> {
+          if (name.namespace().equals(namespace)) {
+            templates.put(name, template);
+          }
+        });
       }
     }
     return new TemplateRecords.Listing(templates, complete);

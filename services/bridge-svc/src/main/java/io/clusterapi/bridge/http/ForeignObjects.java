@@ -80,12 +80,11 @@ class ForeignObjects implements ExtraResource {
     Contract contract =
         cache
             .findContract(name, version)
-            .orElseThrow(
-                () ->
-                    unavailable(
-                        ("the CustomResourceDefinition of %s has no Cluster API contract"
-                                + " label for version %s; use version %s")
-                            .formatted(name.groupKind(), path.version(), kind.version())));
+            .orElseThrow(() ->
+                unavailable(
+                    ("the CustomResourceDefinition of %s has no Cluster API contract"
+                            + " label for version %s; use version %s")
+                        .formatted(name.groupKind(), path.version(), kind.version())));
     String target =
         "/apis/%s/namespaces/%s/%s%s%s"
             .formatted(
@@ -96,28 +95,20 @@ class ForeignObjects implements ExtraResource {
                 http.query() == null ? "" : "?" + http.query());
     Context context = vertx.getOrCreateContext();
     readBody(http, patchType)
-        .compose(
-            body ->
-                Future.fromCompletionStage(
-                    calls
-                        .send(
-                            method,
-                            target,
-                            method.equals("PATCH") ? patchType : HostCalls.JSON,
-                            body)
-                        .onFailure()
-                        .transform(_ -> unavailable("the host cluster does not answer"))
-                        .subscribeAsCompletionStage(),
-                    context))
+        .compose(body ->
+            Future.fromCompletionStage(
+                calls
+                    .send(method, target, method.equals("PATCH") ? patchType : HostCalls.JSON, body)
+                    .onFailure()
+                    .transform(_ -> unavailable("the host cluster does not answer"))
+                    .subscribeAsCompletionStage(),
+                context))
         .map(reply -> readAnswer(reply, contract))
-        .onSuccess(
-            body ->
-                ResponseWriter.write(
-                    vertx, http.response(), Representation.JSON, 200, body, List.of()))
-        .onFailure(
-            failure ->
-                ResponseWriter.failure(
-                    http.response(), Representation.JSON, request.explain().apply(failure)));
+        .onSuccess(body ->
+            ResponseWriter.write(vertx, http.response(), Representation.JSON, 200, body, List.of()))
+        .onFailure(failure ->
+            ResponseWriter.failure(
+                http.response(), Representation.JSON, request.explain().apply(failure)));
   }
 
   /** The host's client sends a method other than GET only with a body. */
@@ -125,11 +116,10 @@ class ForeignObjects implements ExtraResource {
     return switch (http.method().name()) {
       case "PATCH" ->
           RequestBody.read(http, MAX_BODY)
-              .map(
-                  body ->
-                      patchType.equals(APPLY_PATCH)
-                          ? Bodies.single(body)
-                          : (ObjectNode) Bodies.json(body));
+              .map(body ->
+                  patchType.equals(APPLY_PATCH)
+                      ? Bodies.single(body)
+                      : (ObjectNode) Bodies.json(body));
       case "DELETE" ->
           Future.succeededFuture(
               Mapper.json()

@@ -54,8 +54,7 @@ public class WriteObject implements OperationHandler {
         .orElseGet(() -> Uni.createFrom().voidItem())
         .onFailure(failure -> !(failure instanceof OperationFailure))
         .transform(
-            _ ->
-                waiting("the host cluster does not answer the request for " + write.object()))
+            _ -> waiting("the host cluster does not answer the request for " + write.object()))
         .onTermination()
         .invoke(() -> change.cancel(false))
         .replaceWith(OperationResult.done());
@@ -67,15 +66,13 @@ public class WriteObject implements OperationHandler {
     Lookup lookup = cache.find(name);
     return cache
         .definition(name.group(), name.kind())
-        .flatMap(
-            kind ->
-                switch (write.action()) {
-                  case CLONE ->
-                      lookup.equals(Lookup.ABSENT) ? prepareClone(write, kind) : Optional.empty();
-                  case OWN -> lookup.object().flatMap(found -> prepareOwn(write, kind, found));
-                  case DELETE ->
-                      lookup.object().flatMap(found -> prepareDelete(write, kind, found));
-                });
+        .flatMap(kind ->
+            switch (write.action()) {
+              case CLONE ->
+                  lookup.equals(Lookup.ABSENT) ? prepareClone(write, kind) : Optional.empty();
+              case OWN -> lookup.object().flatMap(found -> prepareOwn(write, kind, found));
+              case DELETE -> lookup.object().flatMap(found -> prepareDelete(write, kind, found));
+            });
   }
 
   private Optional<Uni<Reply>> prepareClone(HostWrite write, Definition kind) {
@@ -83,27 +80,21 @@ public class WriteObject implements OperationHandler {
         .find(write.template().name())
         .object()
         .map(write::cloneFrom)
-        .map(
-            clone -> {
-              String path =
-                  "/apis/%s/namespaces/%s/%s"
-                      .formatted(
-                          clone.path("apiVersion").asText(),
-                          write.object().namespace(),
-                          kind.plural());
-              return checkOwner(write).chain(() -> calls.send("POST", path, HostCalls.JSON, clone));
-            });
+        .map(clone -> {
+          String path =
+              "/apis/%s/namespaces/%s/%s"
+                  .formatted(
+                      clone.path("apiVersion").asText(), write.object().namespace(), kind.plural());
+          return checkOwner(write).chain(() -> calls.send("POST", path, HostCalls.JSON, clone));
+        });
   }
 
   private Optional<Uni<Reply>> prepareOwn(HostWrite write, Definition kind, HostObject found) {
     return write
         .planOwnership(found)
-        .map(
-            patch ->
-                checkOwner(write)
-                    .chain(
-                        () ->
-                            calls.send("PATCH", path(write, kind), HostCalls.MERGE_PATCH, patch)));
+        .map(patch ->
+            checkOwner(write)
+                .chain(() -> calls.send("PATCH", path(write, kind), HostCalls.MERGE_PATCH, patch)));
   }
 
   private Optional<Uni<Reply>> prepareDelete(HostWrite write, Definition kind, HostObject found) {
@@ -124,15 +115,14 @@ public class WriteObject implements OperationHandler {
     String owner = write.owner().kind() + " " + write.owner().name();
     return calls
         .get(write.ownerPath())
-        .invoke(
-            reply -> {
-              if (!reply.ok()) {
-                throw waiting("cannot read %s: %s".formatted(owner, reply.message()));
-              }
-              if (!write.isWantedBy(reply.body())) {
-                throw waiting("waiting for the latest state of " + owner);
-              }
-            });
+        .invoke(reply -> {
+          if (!reply.ok()) {
+            throw waiting("cannot read %s: %s".formatted(owner, reply.message()));
+          }
+          if (!write.isWantedBy(reply.body())) {
+            throw waiting("waiting for the latest state of " + owner);
+          }
+        });
   }
 
   private static Uni<Void> awaitChange(
@@ -150,9 +140,8 @@ public class WriteObject implements OperationHandler {
         .completionStage(change)
         .ifNoItem()
         .after(WATCH_DELAY)
-        .failWith(
-            () ->
-                waiting("waiting for the host cluster to report the change to " + write.object()));
+        .failWith(() ->
+            waiting("waiting for the host cluster to report the change to " + write.object()));
   }
 
   private static OperationFailure waiting(String message) {

@@ -29,15 +29,14 @@ public final class BootstrapRole implements Role {
   public List<Claim> claims(ClusterDesired cluster, ClusterSnapshot snapshot) {
     return snapshot.views(MachineDesired.class).stream()
         .filter(machine -> machine.getBootstrapRef() != null)
-        .map(
-            machine ->
-                Claims.ofMachine(
-                    cluster,
-                    snapshot,
-                    machine,
-                    PART,
-                    machine.getBootstrapRef(),
-                    !machine.getDataSecretName().isEmpty()))
+        .map(machine ->
+            Claims.ofMachine(
+                cluster,
+                snapshot,
+                machine,
+                PART,
+                machine.getBootstrapRef(),
+                !machine.getDataSecretName().isEmpty()))
         .toList();
   }
 

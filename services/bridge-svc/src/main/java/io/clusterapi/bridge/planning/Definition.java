@@ -28,17 +28,15 @@ public record Definition(
       return Optional.empty();
     }
     return Stream.of(Contract.values())
-        .flatMap(
-            contract ->
-                findVersion(crd, contract).stream()
-                    .map(
-                        version ->
-                            new Definition(
-                                crd.at("/spec/group").asText(),
-                                crd.at("/spec/names/kind").asText(),
-                                crd.at("/spec/names/plural").asText(),
-                                version,
-                                contract)))
+        .flatMap(contract ->
+            findVersion(crd, contract).stream()
+                .map(version ->
+                    new Definition(
+                        crd.at("/spec/group").asText(),
+                        crd.at("/spec/names/kind").asText(),
+                        crd.at("/spec/names/plural").asText(),
+                        version,
+                        contract)))
         .findFirst();
   }
 

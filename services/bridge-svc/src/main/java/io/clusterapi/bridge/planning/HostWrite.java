@@ -134,11 +134,8 @@ public record HostWrite(
     JsonNode metadata = found.tree().path("metadata");
     boolean labelled =
         labels.entrySet().stream()
-            .allMatch(
-                label ->
-                    label
-                        .getValue()
-                        .equals(metadata.path("labels").path(label.getKey()).textValue()));
+            .allMatch(label ->
+                label.getValue().equals(metadata.path("labels").path(label.getKey()).textValue()));
     if ((labelled && isOwnerOf(found)) || findRival(found).isPresent()) {
       return Optional.empty();
     }

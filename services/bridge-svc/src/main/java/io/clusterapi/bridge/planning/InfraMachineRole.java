@@ -33,15 +33,14 @@ public final class InfraMachineRole implements Role {
         .filter(machine -> machine.getInfrastructureRef() != null)
         // The Machine of a pool refers to the whole pool.
         .filter(machine -> !machine.getMeta().getLabels().containsKey(Groups.POOL_NAME_LABEL))
-        .map(
-            machine ->
-                Claims.ofMachine(
-                    cluster,
-                    snapshot,
-                    machine,
-                    PART,
-                    machine.getInfrastructureRef(),
-                    !machine.getProviderId().isEmpty()))
+        .map(machine ->
+            Claims.ofMachine(
+                cluster,
+                snapshot,
+                machine,
+                PART,
+                machine.getInfrastructureRef(),
+                !machine.getProviderId().isEmpty()))
         .toList();
   }
 
@@ -65,11 +64,9 @@ public final class InfraMachineRole implements Role {
 
   private static List<Address> readAddresses(HostObject object) {
     return HostObject.items(object.tree().at("/status/addresses"))
-        .map(
-            address ->
-                new Address(
-                    HostObject.text(address.path("type")),
-                    HostObject.text(address.path("address"))))
+        .map(address ->
+            new Address(
+                HostObject.text(address.path("type")), HostObject.text(address.path("address"))))
         .toList();
   }
 }

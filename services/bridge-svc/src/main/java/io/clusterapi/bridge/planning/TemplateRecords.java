@@ -37,13 +37,12 @@ public final class TemplateRecords {
     Set<String> present = new HashSet<>();
     listing
         .templates()
-        .forEach(
-            (name, template) -> {
-              if (!template.tree().at("/metadata/labels").has(OF_TOPOLOGY)) {
-                present.add(name.toString());
-                effects.add(new Effect.Publish(TOPIC, describe(template.meta(name, ""))));
-              }
-            });
+        .forEach((name, template) -> {
+          if (!template.tree().at("/metadata/labels").has(OF_TOPOLOGY)) {
+            present.add(name.toString());
+            effects.add(new Effect.Publish(TOPIC, describe(template.meta(name, ""))));
+          }
+        });
     for (ResourceChanged record : snapshot.views(ResourceChanged.class)) {
       Meta meta = record.getMeta();
       if (listing.complete() && !present.contains(meta.getKind() + " " + meta.getName())) {

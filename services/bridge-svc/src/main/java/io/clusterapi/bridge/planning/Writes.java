@@ -62,14 +62,13 @@ final class Writes {
   List<Effect> plan() {
     List<Effect> effects = new ArrayList<>();
     Map<String, HostWrite> fresh = new HashMap<>(wanted);
-    begun.forEach(
-        (key, state) -> {
-          if (continues(state, wanted.get(key))) {
-            fresh.remove(key);
-          } else {
-            effects.add(new Effect.Forget(state.id()));
-          }
-        });
+    begun.forEach((key, state) -> {
+      if (continues(state, wanted.get(key))) {
+        fresh.remove(key);
+      } else {
+        effects.add(new Effect.Forget(state.id()));
+      }
+    });
     fresh.forEach((key, write) -> effects.add(begin(key, write)));
     return effects;
   }

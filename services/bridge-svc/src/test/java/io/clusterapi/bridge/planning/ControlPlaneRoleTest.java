@@ -44,7 +44,8 @@ class ControlPlaneRoleTest {
         contract,
         """
         {'metadata': {'uid': 'uid-cp'}, 'spec': {'replicas': 3, 'version': 'v1.34.0'},
-         'status': {'replicas': 4, 'readyReplicas': 3, %s}}"""
+         'status': {'replicas': 4, 'readyReplicas': 3, %s}}\
+        """
             .formatted(status));
 
     assertThat(scene.plan()).extracting(HostWrite::action).containsExactly(HostWrite.Action.OWN);
@@ -76,7 +77,8 @@ class ControlPlaneRoleTest {
         Contract.V1BETA2,
         """
         {'metadata': {'labels': {'cluster.x-k8s.io/cluster-name': 'demo'}, 'ownerReferences': [
-          {'apiVersion': 'cluster.x-k8s.io/v1beta2', 'kind': 'Cluster', 'name': 'demo', 'uid': 'uid-demo', 'controller': true}]}}""");
+          {'apiVersion': 'cluster.x-k8s.io/v1beta2', 'kind': 'Cluster', 'name': 'demo', 'uid': 'uid-demo', 'controller': true}]}}\
+        """);
     publishStage(DeletionStage.WORKERS);
     assertThat(scene.plan()).isEmpty();
     publishStage(DeletionStage.CONTROL_PLANE);

@@ -30,7 +30,8 @@ class InfraClusterRoleTest {
         contract,
         """
         {'metadata': {'annotations': {'kubectl.kubernetes.io/last-applied-configuration': 'hush'}},
-         'spec': {'controlPlaneEndpoint': {'host': 'api', 'port': 443}}, 'status': %s}"""
+         'spec': {'controlPlaneEndpoint': {'host': 'api', 'port': 443}}, 'status': %s}\
+        """
             .formatted(status));
 
     assertThat(scene.plan()).extracting(HostWrite::action).containsExactly(HostWrite.Action.OWN);
@@ -48,7 +49,8 @@ class InfraClusterRoleTest {
         Contract.V1BETA2,
         """
         {'metadata': {'labels': {'cluster.x-k8s.io/cluster-name': 'demo'}, 'ownerReferences': [
-          {'apiVersion': 'cluster.x-k8s.io/v1beta1', 'kind': 'Cluster', 'name': 'demo', 'uid': 'uid-demo', 'controller': true}]}}""");
+          {'apiVersion': 'cluster.x-k8s.io/v1beta1', 'kind': 'Cluster', 'name': 'demo', 'uid': 'uid-demo', 'controller': true}]}}\
+        """);
     publishStage("uid-demo", DeletionStage.CONTROL_PLANE);
     assertThat(scene.plan()).isEmpty();
     publishStage("predecessor", DeletionStage.INFRASTRUCTURE);
@@ -82,7 +84,8 @@ class InfraClusterRoleTest {
     String crd =
         """
         {'metadata': {'labels': {%s}}, 'spec': {'scope': '%s', 'versions': [
-          {'name': 'v1alpha7', 'served': true}, {'name': 'v1beta1', 'served': true}, {'name': 'v1', 'served': false}]}}""";
+          {'name': 'v1alpha7', 'served': true}, {'name': 'v1beta1', 'served': true}, {'name': 'v1', 'served': false}]}}\
+        """;
 
     assertThat(
             Definition.of(Scene.json(crd.formatted(labels, scope)))

@@ -101,7 +101,8 @@ class MachineRolesTest {
                   'annotations': {'cluster.x-k8s.io/cloned-from-name': 'small',
                     'cluster.x-k8s.io/cloned-from-groupkind': 'ToyMachineTemplate.infrastructure.cluster.x-k8s.io'},
                   'ownerReferences': [{'apiVersion': 'cluster.x-k8s.io/v1beta2', 'kind': 'Machine', 'name': 'm',
-                    'uid': 'uid-m', 'controller': true, 'blockOwnerDeletion': true}]}}"""));
+                    'uid': 'uid-m', 'controller': true, 'blockOwnerDeletion': true}]}}\
+                """));
   }
 
   @Test

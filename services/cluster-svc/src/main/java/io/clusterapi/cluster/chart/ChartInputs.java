@@ -88,12 +88,10 @@ public final class ChartInputs {
   private ObjectNode require(Kind kind, String name, AddonReason reason) {
     return objects
         .find(kind, name)
-        .orElseThrow(
-            () ->
-                ChartFailure.of(
-                    reason,
-                    "%s %s does not exist; create it in this namespace"
-                        .formatted(kind.kind(), name)));
+        .orElseThrow(() ->
+            ChartFailure.of(
+                reason,
+                "%s %s does not exist; create it in this namespace".formatted(kind.kind(), name)));
   }
 
   public static String readKubeconfig(PlaneObjects objects, String cluster) {
@@ -107,12 +105,11 @@ public final class ChartInputs {
         .find(Kinds.of(Secret.class), name)
         .map(secret -> secret.path("data").path(key).textValue())
         .map(value -> new String(Base64.getDecoder().decode(value), UTF_8))
-        .orElseThrow(
-            () ->
-                ChartFailure.of(
-                    reason,
-                    "%s needs Secret %s with the key %s; create that Secret in this namespace, or add the key"
-                        .formatted(user, name, key)));
+        .orElseThrow(() ->
+            ChartFailure.of(
+                reason,
+                "%s needs Secret %s with the key %s; create that Secret in this namespace, or add the key"
+                    .formatted(user, name, key)));
   }
 
   public String resolve(Repositories repositories) {
@@ -160,13 +157,12 @@ public final class ChartInputs {
               .readTree(text)
               .path("auths")
               .propertyStream()
-              .filter(
-                  entry ->
-                      entry
-                          .getKey()
-                          .replaceAll("^\\w+://|/.*", "")
-                          .replace("index.docker.io", "registry-1.docker.io")
-                          .equals(server))
+              .filter(entry ->
+                  entry
+                      .getKey()
+                      .replaceAll("^\\w+://|/.*", "")
+                      .replace("index.docker.io", "registry-1.docker.io")
+                      .equals(server))
               .findFirst()
               .orElseThrow(() -> missing)
               .getValue();
@@ -245,15 +241,13 @@ public final class ChartInputs {
         require(Kinds.of(Cluster.class), name, AddonReason.ValueParsingFailed).deepCopy();
     ObjectNode variables = Mapper.json().createObjectNode().set("Cluster", cluster);
     Map.of("ControlPlane", "/spec/controlPlaneRef", "InfraCluster", "/spec/infrastructureRef")
-        .forEach(
-            (variable, field) -> {
-              if (template.contains(variable) && cluster.at(field).has("name")) {
-                variables.set(variable, readReferred(cluster.at(field)));
-              }
-            });
-    variables.forEach(
-        object ->
-            object.withObject("/metadata").remove(List.of("managedFields", "resourceVersion")));
+        .forEach((variable, field) -> {
+          if (template.contains(variable) && cluster.at(field).has("name")) {
+            variables.set(variable, readReferred(cluster.at(field)));
+          }
+        });
+    variables.forEach(object ->
+        object.withObject("/metadata").remove(List.of("managedFields", "resourceVersion")));
     for (String path :
         List.of("/Cluster/spec/topology", "/ControlPlane/spec", "/ControlPlane/status")) {
       if (!kubernetes.isEmpty() && variables.at(path) instanceof ObjectNode versioned) {
@@ -272,13 +266,12 @@ public final class ChartInputs {
             ? ForeignKinds.describe(group + "/" + ForeignKinds.CONTRACT_VERSION, name)
             : Kinds.find(group, name)
                 .filter(own -> own.namespaced() && name.matches(".+(Cluster|ControlPlane)"))
-                .orElseThrow(
-                    () ->
-                        ChartFailure.of(
-                            AddonReason.ValueParsingFailed,
-                            "spec.valuesTemplate cannot read an object of kind "
-                                + name
-                                + "; correct the Cluster's reference to that object"));
+                .orElseThrow(() ->
+                    ChartFailure.of(
+                        AddonReason.ValueParsingFailed,
+                        "spec.valuesTemplate cannot read an object of kind "
+                            + name
+                            + "; correct the Cluster's reference to that object"));
     return require(kind, reference.path("name").asText(), AddonReason.ValueParsingFailed)
         .deepCopy();
   }

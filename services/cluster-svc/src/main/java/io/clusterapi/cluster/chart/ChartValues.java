@@ -61,12 +61,11 @@ final class ChartValues {
   String redact(String complaint) {
     List<String> forms =
         scalars.stream()
-            .flatMap(
-                value ->
-                    Stream.of(
-                        value,
-                        StoredJson.text(value),
-                        Base64.getEncoder().encodeToString(value.getBytes(UTF_8))))
+            .flatMap(value ->
+                Stream.of(
+                    value,
+                    StoredJson.text(value),
+                    Base64.getEncoder().encodeToString(value.getBytes(UTF_8))))
             .toList();
     String shown = TextRedaction.redact(complaint, forms).strip().replaceAll("\\s+", " ");
     return shown.substring(0, Math.min(shown.length(), LONGEST_MESSAGE));

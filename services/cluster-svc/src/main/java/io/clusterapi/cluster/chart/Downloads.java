@@ -163,14 +163,13 @@ final class Downloads {
     try {
       // The handlers must be set on the event loop, or the first bytes may pass them.
       CompletableFuture<Answer> answer = new CompletableFuture<>();
-      vertx.runOnContext(
-          _ ->
-              client
-                  .open(request)
-                  .compose(
-                      begun -> begun.send().compose(response -> read(response, url, mostMebibytes)))
-                  .onSuccess(answer::complete)
-                  .onFailure(answer::completeExceptionally));
+      vertx.runOnContext(_ ->
+          client
+              .open(request)
+              .compose(
+                  begun -> begun.send().compose(response -> read(response, url, mostMebibytes)))
+              .onSuccess(answer::complete)
+              .onFailure(answer::completeExceptionally));
       return answer.get(SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof OperationFailure failure
@@ -254,18 +253,17 @@ final class Downloads {
       return Future.succeededFuture(answer);
     }
     response
-        .handler(
-            chunk -> {
-              if (body.length() + chunk.length() > mostMebibytes << 20) {
-                response.pause();
-                done.tryFail(
-                    ChartFailure.refused(
-                        "%s is larger than %d MiB; use a smaller chart or repository"
-                            .formatted(describe(url), mostMebibytes)));
-              } else {
-                body.appendBuffer(chunk);
-              }
-            })
+        .handler(chunk -> {
+          if (body.length() + chunk.length() > mostMebibytes << 20) {
+            response.pause();
+            done.tryFail(
+                ChartFailure.refused(
+                    "%s is larger than %d MiB; use a smaller chart or repository"
+                        .formatted(describe(url), mostMebibytes)));
+          } else {
+            body.appendBuffer(chunk);
+          }
+        })
         .endHandler(_ -> done.tryComplete(answer));
     return done.future();
   }

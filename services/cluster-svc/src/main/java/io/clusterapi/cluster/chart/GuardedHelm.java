@@ -50,18 +50,17 @@ record GuardedHelm(
   Call admit(String verb, Place place, HelmRecords records, Optional<byte[]> archive) {
     records
         .findCurrent()
-        .ifPresent(
-            current -> {
-              if (archive.isEmpty()) {
-                checkUninstall(place);
-              } else {
-                checkUpgrade(
-                    place,
-                    records,
-                    records.readChartName(current),
-                    ChartArchive.findName(archive.get()).orElse(inputs.chartName()));
-              }
-            });
+        .ifPresent(current -> {
+          if (archive.isEmpty()) {
+            checkUninstall(place);
+          } else {
+            checkUpgrade(
+                place,
+                records,
+                records.readChartName(current),
+                ChartArchive.findName(archive.get()).orElse(inputs.chartName()));
+          }
+        });
     return (options, files) -> run(verb, place, options, files);
   }
 

@@ -46,10 +46,9 @@ public final class HelmTurns {
   private synchronized void take(Turn turn) {
     if (isFull(taken, most, turn)
         || taken.stream()
-            .anyMatch(
-                other ->
-                    other.cluster().equals(turn.cluster())
-                        && !Collections.disjoint(other.places(), turn.places()))) {
+            .anyMatch(other ->
+                other.cluster().equals(turn.cluster())
+                    && !Collections.disjoint(other.places(), turn.places()))) {
       throw busy();
     }
     taken.add(turn);

@@ -78,10 +78,9 @@ public record ReleaseChange(
     Revision deployed =
         records
             .findLast()
-            .filter(
-                last ->
-                    last.isDeployed()
-                        && (inputs.isOnce() || records.readDescription(last).equals(description)))
+            .filter(last ->
+                last.isDeployed()
+                    && (inputs.isOnce() || records.readDescription(last).equals(description)))
             .orElseGet(() -> deploy(guarded, change.place(), prepare(render), values, description));
     if (!change.place().equals(inputs.place())) {
       // A later HelmReleaseProxy of this chart finds the adopted release by this mark.
@@ -96,10 +95,8 @@ public record ReleaseChange(
 
   private List<Place> findOwnObsolete(HelmWork.Change change) {
     return change.obsolete().stream()
-        .filter(
-            place ->
-                place.equals(change.deployed())
-                    || recordsOf(place).isFailedInstallOf(inputs.name()))
+        .filter(place ->
+            place.equals(change.deployed()) || recordsOf(place).isFailedInstallOf(inputs.name()))
         .toList();
   }
 
@@ -111,11 +108,10 @@ public record ReleaseChange(
     HelmRecords records = recordsOf(declared);
     if (records.findLast().isPresent()) {
       return Optional.of(declared.name())
-          .filter(
-              _ ->
-                  !planned.equals(declared)
-                      && hasChart(records)
-                      && !records.isFailedInstallOf(inputs.name()));
+          .filter(_ ->
+              !planned.equals(declared)
+                  && hasChart(records)
+                  && !records.isFailedInstallOf(inputs.name()));
     }
     Predicate<String> free =
         name -> {
@@ -232,10 +228,9 @@ public record ReleaseChange(
     String advice =
         recordsOf(place).listGenerated(inputs.chartName()).stream()
             .findFirst()
-            .map(
-                name ->
-                    ". To adopt release %s, omit spec.releaseName and annotate the Cluster with %s=true"
-                        .formatted(name, ReleaseAdoption.ADOPT_GENERATED))
+            .map(name ->
+                ". To adopt release %s, omit spec.releaseName and annotate the Cluster with %s=true"
+                    .formatted(name, ReleaseAdoption.ADOPT_GENERATED))
             .orElse("");
     return OperationFailure.terminal(HelmWork.COLLISION, message + advice);
   }

@@ -126,7 +126,8 @@ public final class CheckWatches {
   private Optional<CheckResult> collect() {
     if (lost && !rules.isEmpty()) {
       Finding unreachable =
-          new Finding(rules.getFirst(), false, "there is no connection to the cluster's API server");
+          new Finding(
+              rules.getFirst(), false, "there is no connection to the cluster's API server");
       return Optional.of(new CheckResult(rules, List.of(unreachable), Instant.MIN, null));
     }
     if (watches.isEmpty() || watches.stream().anyMatch(watch -> watch.readAt().isEmpty())) {

@@ -91,20 +91,18 @@ final class RuleWatch {
       CompletableFuture.completedStage(rule)
           .thenCompose(_ -> objects.find(rule.apiVersion(), rule.kind()))
           .thenAcceptAsync(this::watch, tools.workers())
-          .exceptionally(
-              failure -> {
-                failLater(failure);
-                return null;
-              });
+          .exceptionally(failure -> {
+            failLater(failure);
+            return null;
+          });
     }
 
     private void watch(Optional<AnyObjects.Resource> found) {
       AnyObjects.Resource resource =
-          found.orElseThrow(
-              () ->
-                  new UnusableRule(
-                      "the cluster does not serve the kind %s in %s"
-                          .formatted(rule.kind(), rule.apiVersion())));
+          found.orElseThrow(() ->
+              new UnusableRule(
+                  "the cluster does not serve the kind %s in %s"
+                      .formatted(rule.kind(), rule.apiVersion())));
       if (CheckRule.holdsCredentials(rule.apiVersion(), resource.plural())) {
         throw new UnusableRule("a WorkloadCheck is not allowed to read Secrets or tokens");
       }

@@ -99,14 +99,12 @@ class ClaimRows {
                 + " or not exists (select from unnest(namespaces) as one where one like '/%'))"
                 + " order by begun_at desc limit 1",
             Tuple.of(cluster.namespace(), "/" + cluster, Move.ADOPTION))
-        .map(
-            rows ->
-                rows.stream()
-                    .findFirst()
-                    .map(
-                        row ->
-                            Claim.arrived(
-                                row.getOffsetDateTime(0).toInstant(), originOf(row.getString(1)))));
+        .map(rows ->
+            rows.stream()
+                .findFirst()
+                .map(row ->
+                    Claim.arrived(
+                        row.getOffsetDateTime(0).toInstant(), originOf(row.getString(1)))));
   }
 
   private static String originOf(String peer) {

@@ -49,13 +49,11 @@ class Claims {
 
   Uni<Decision> judge(ClusterKey cluster, String uid, Optional<Marker> found) {
     return rows.read(uid)
-        .chain(
-            stored ->
-                decide(cluster, stored, found)
-                    .call(
-                        decision ->
-                            rows.replace(uid, stored, decision.claim())
-                                .invoke(replaced -> report(cluster, stored, decision, replaced))))
+        .chain(stored ->
+            decide(cluster, stored, found)
+                .call(decision ->
+                    rows.replace(uid, stored, decision.claim())
+                        .invoke(replaced -> report(cluster, stored, decision, replaced))))
         .onFailure(Conflict.class)
         .retry()
         .atMost(MOST_CONFLICTS);
@@ -67,20 +65,18 @@ class Claims {
     }
     return moves
         .storeId()
-        .chain(
-            id -> {
-              Decision decision = stored.decide(found, id, clock.instant());
-              if (decision.step() != Step.YIELD || stored.successor() != null) {
-                return Uni.createFrom().item(decision);
-              }
-              // The cluster may have come here while this management plane ran release 0.7.
-              return rows.findLastArrival(cluster)
-                  .map(
-                      last ->
-                          last.filter(arrival -> arrival.generation() > found.get().generation())
-                              .map(arrival -> new Decision(Step.WRITE, arrival))
-                              .orElse(decision));
-            });
+        .chain(id -> {
+          Decision decision = stored.decide(found, id, clock.instant());
+          if (decision.step() != Step.YIELD || stored.successor() != null) {
+            return Uni.createFrom().item(decision);
+          }
+          // The cluster may have come here while this management plane ran release 0.7.
+          return rows.findLastArrival(cluster)
+              .map(last ->
+                  last.filter(arrival -> arrival.generation() > found.get().generation())
+                      .map(arrival -> new Decision(Step.WRITE, arrival))
+                      .orElse(decision));
+        });
   }
 
   private static void report(ClusterKey cluster, Claim before, Decision decision, boolean stored) {
@@ -96,23 +92,20 @@ class Claims {
   Uni<Void> write(ClusterKey cluster, String uid, Claim claim) {
     return moves
         .storeId()
-        .chain(
-            id ->
-                access.write(
-                    cluster,
-                    uid,
-                    new Marker(
-                        id, claim.generation(), url.orElseGet(Claims::hostName), claim.origin()),
-                    found -> {
-                      Decision decision = claim.decide(found, id, clock.instant());
-                      return decision.step() != Step.YIELD
-                          && decision.claim().generation() == claim.generation();
-                    }))
-        .chain(
-            written ->
-                written
-                    ? rows.replace(uid, claim, claim.written()).replaceWithVoid()
-                    : Uni.createFrom().voidItem());
+        .chain(id ->
+            access.write(
+                cluster,
+                uid,
+                new Marker(id, claim.generation(), url.orElseGet(Claims::hostName), claim.origin()),
+                found -> {
+                  Decision decision = claim.decide(found, id, clock.instant());
+                  return decision.step() != Step.YIELD
+                      && decision.claim().generation() == claim.generation();
+                }))
+        .chain(written ->
+            written
+                ? rows.replace(uid, claim, claim.written()).replaceWithVoid()
+                : Uni.createFrom().voidItem());
   }
 
   private static String hostName() {

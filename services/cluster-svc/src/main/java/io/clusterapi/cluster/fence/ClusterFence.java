@@ -96,11 +96,10 @@ public class ClusterFence implements FenceCheck, InternalCall {
     }
     return store
         .find(Kinds.of(Cluster.class), question.namespace(), question.cluster())
-        .chain(
-            found ->
-                found.isEmpty()
-                    ? Uni.createFrom().item(NOTHING_TO_READ)
-                    : check(question, found.get()));
+        .chain(found ->
+            found.isEmpty()
+                ? Uni.createFrom().item(NOTHING_TO_READ)
+                : check(question, found.get()));
   }
 
   private Uni<Answer> check(Question question, StoredResource cluster) {
@@ -125,28 +124,24 @@ public class ClusterFence implements FenceCheck, InternalCall {
 
   private Uni<Answer> read(ClusterKey key, StoredResource cluster) {
     return rows.read(cluster.uid())
-        .chain(
-            claim -> {
-              if (claim.successor() != null) {
-                upkeep.request();
-                return Uni.createFrom().item(Answer.WAIT);
-              }
-              if (cluster.object().at("/spec/controlPlaneEndpoint/host").asText().isEmpty()) {
-                return Uni.createFrom().item(NOTHING_TO_READ);
-              }
-              return access
-                  .read(key)
-                  .chain(
-                      data ->
-                          data.isEmpty()
-                              ? Uni.createFrom().item(NOTHING_TO_READ)
-                              : judge(key, cluster.uid(), Marker.parse(data.get(), cluster.uid())))
-                  .onFailure(
-                      failure ->
-                          failure instanceof WorkloadException
-                              || failure instanceof ServiceClient.Failure)
-                  .recoverWithItem(failure -> decideUnread(cluster, claim, failure));
-            });
+        .chain(claim -> {
+          if (claim.successor() != null) {
+            upkeep.request();
+            return Uni.createFrom().item(Answer.WAIT);
+          }
+          if (cluster.object().at("/spec/controlPlaneEndpoint/host").asText().isEmpty()) {
+            return Uni.createFrom().item(NOTHING_TO_READ);
+          }
+          return access
+              .read(key)
+              .chain(data ->
+                  data.isEmpty()
+                      ? Uni.createFrom().item(NOTHING_TO_READ)
+                      : judge(key, cluster.uid(), Marker.parse(data.get(), cluster.uid())))
+              .onFailure(failure ->
+                  failure instanceof WorkloadException || failure instanceof ServiceClient.Failure)
+              .recoverWithItem(failure -> decideUnread(cluster, claim, failure));
+        });
   }
 
   private Answer decideUnread(StoredResource cluster, Claim claim, Throwable failure) {
@@ -192,21 +187,20 @@ public class ClusterFence implements FenceCheck, InternalCall {
     prune(readAt);
     return claims
         .judge(cluster, uid, marker)
-        .map(
-            decision -> {
-              if (decision.step() == Step.YIELD) {
-                readings.remove(uid);
-                if (!Fence.covers(fence.held(), cluster)) {
-                  upkeep.request();
-                }
-                return Answer.WAIT;
-              }
-              readings.put(uid, new Reading(marker, decision.step() == Step.NOTHING, readAt));
-              if (decision.step() == Step.WRITE) {
-                upkeep.write(cluster, uid, decision.claim()).subscribe().with(_ -> {});
-              }
-              return Answer.permit(FRESH);
-            });
+        .map(decision -> {
+          if (decision.step() == Step.YIELD) {
+            readings.remove(uid);
+            if (!Fence.covers(fence.held(), cluster)) {
+              upkeep.request();
+            }
+            return Answer.WAIT;
+          }
+          readings.put(uid, new Reading(marker, decision.step() == Step.NOTHING, readAt));
+          if (decision.step() == Step.WRITE) {
+            upkeep.write(cluster, uid, decision.claim()).subscribe().with(_ -> {});
+          }
+          return Answer.permit(FRESH);
+        });
   }
 
   /** A reading also tells that this process has seen the cluster, which matters after its start. */

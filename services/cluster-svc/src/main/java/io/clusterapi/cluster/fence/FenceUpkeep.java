@@ -127,10 +127,9 @@ class FenceUpkeep implements ArrivalListener {
       // A forced release has reached the other services first, so they must hold it again.
       holding.request();
     }
-    return successor.map(
-        marker ->
-            "%s. To manage the cluster from this management plane again, run clusterctl restore --take-back %s"
-                .formatted(marker.describe(), cluster));
+    return successor.map(marker ->
+        "%s. To manage the cluster from this management plane again, run clusterctl restore --take-back %s"
+            .formatted(marker.describe(), cluster));
   }
 
   /** Some service still works on a cluster that has a successor. */
@@ -149,14 +148,13 @@ class FenceUpkeep implements ArrivalListener {
         .write(cluster, uid, claim)
         .invoke(() -> nextWrites.remove(uid))
         .onFailure()
-        .recoverWithItem(
-            failure -> {
-              LOG.warnf(
-                  "cannot record this management plane as the manager of cluster %s, so a previous"
-                      + " management plane could still change the cluster: %s",
-                  cluster, PlainWords.of(failure));
-              return null;
-            });
+        .recoverWithItem(failure -> {
+          LOG.warnf(
+              "cannot record this management plane as the manager of cluster %s, so a previous"
+                  + " management plane could still change the cluster: %s",
+              cluster, PlainWords.of(failure));
+          return null;
+        });
   }
 
   private Uni<Boolean> writePending() {
@@ -192,15 +190,14 @@ class FenceUpkeep implements ArrivalListener {
             data -> claims.judge(one.cluster(), one.uid(), Marker.parse(data, one.uid())))
         .onItem()
         .ifNotNull()
-        .transformToUni(
-            decision -> {
-              if (decision.step() == Step.YIELD) {
-                holding.request();
-              }
-              return decision.step() == Step.WRITE
-                  ? write(one.cluster(), one.uid(), decision.claim())
-                  : Uni.createFrom().voidItem();
-            })
+        .transformToUni(decision -> {
+          if (decision.step() == Step.YIELD) {
+            holding.request();
+          }
+          return decision.step() == Step.WRITE
+              ? write(one.cluster(), one.uid(), decision.claim())
+              : Uni.createFrom().voidItem();
+        })
         .onFailure()
         .invoke(failure -> LOG.debugf("marker of %s: %s", one.cluster(), failure.getMessage()))
         .onFailure()
@@ -210,22 +207,21 @@ class FenceUpkeep implements ArrivalListener {
   private Uni<Boolean> holdSuperseded() {
     return rows.readUnsettled()
         .map(all -> all.stream().filter(one -> one.claim().successor() != null).toList())
-        .chain(
-            superseded -> {
-              // A move that has paused a namespace may be taking a cluster back.
-              List<HeldCluster> held =
-                  superseded.stream()
-                      .filter(one -> !fence.stopsActs(one.cluster().namespace()))
-                      .map(FenceUpkeep::toHeld)
-                      .toList();
-              return Multi.createFrom()
-                  .iterable(Lists.partition(held, HOLDS_AT_ONCE))
-                  .onItem()
-                  .transformToUniAndConcatenate(this::holdEverywhere)
-                  .collect()
-                  .asList()
-                  .map(results -> !results.contains(false) && held.size() == superseded.size());
-            });
+        .chain(superseded -> {
+          // A move that has paused a namespace may be taking a cluster back.
+          List<HeldCluster> held =
+              superseded.stream()
+                  .filter(one -> !fence.stopsActs(one.cluster().namespace()))
+                  .map(FenceUpkeep::toHeld)
+                  .toList();
+          return Multi.createFrom()
+              .iterable(Lists.partition(held, HOLDS_AT_ONCE))
+              .onItem()
+              .transformToUniAndConcatenate(this::holdEverywhere)
+              .collect()
+              .asList()
+              .map(results -> !results.contains(false) && held.size() == superseded.size());
+        });
   }
 
   private static HeldCluster toHeld(ClaimRows.Stored one) {
@@ -255,20 +251,18 @@ class FenceUpkeep implements ArrivalListener {
   private Uni<Boolean> holdIn(Owner owner, List<HeldCluster> held) {
     ObjectNode body = Mapper.json().createObjectNode().set("held", Mapper.json().valueToTree(held));
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                services
-                    .send(
-                        owner,
-                        HttpMethod.POST,
-                        InternalCall.PATH + FenceCheck.HOLD_CALL,
-                        Map.of("Content-Type", "application/json"),
-                        Mapper.toBytes(body))
-                    .toCompletionStage())
+        .completionStage(() ->
+            services
+                .send(
+                    owner,
+                    HttpMethod.POST,
+                    InternalCall.PATH + FenceCheck.HOLD_CALL,
+                    Map.of("Content-Type", "application/json"),
+                    Mapper.toBytes(body))
+                .toCompletionStage())
         .map(ServiceClient.Reply::ok)
         .onFailure(ServiceClient.Failure.class)
-        .recoverWithItem(
-            failure ->
-                ((ServiceClient.Failure) failure).problem() == ServiceClient.Problem.OwnerUnknown);
+        .recoverWithItem(failure ->
+            ((ServiceClient.Failure) failure).problem() == ServiceClient.Problem.OwnerUnknown);
   }
 }

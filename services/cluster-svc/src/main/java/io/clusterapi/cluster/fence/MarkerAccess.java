@@ -102,18 +102,17 @@ class MarkerAccess {
     return secrets
         .secret(cluster.namespace(), cluster.cluster() + "-kubeconfig")
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .chain(
-            secret -> {
-              Optional<String> kubeconfig = secret.flatMap(KubeconfigSecrets::read);
-              if (kubeconfig.isEmpty()) {
-                return Uni.createFrom().item(Optional.empty());
-              }
-              WorkloadConnection connection = clients.connect(cluster.toString(), kubeconfig.get());
-              return work.apply(connection)
-                  .emitOn(Infrastructure.getDefaultWorkerPool())
-                  .eventually(connection::close)
-                  .map(Optional::of);
-            });
+        .chain(secret -> {
+          Optional<String> kubeconfig = secret.flatMap(KubeconfigSecrets::read);
+          if (kubeconfig.isEmpty()) {
+            return Uni.createFrom().item(Optional.empty());
+          }
+          WorkloadConnection connection = clients.connect(cluster.toString(), kubeconfig.get());
+          return work.apply(connection)
+              .emitOn(Infrastructure.getDefaultWorkerPool())
+              .eventually(connection::close)
+              .map(Optional::of);
+        });
   }
 
   @PreDestroy

@@ -33,10 +33,9 @@ public final class MarkerProbe implements Supplier<CompletionStage<Void>> {
     return connection
         .probeConfigMap(Marker.CONFIG_MAP)
         .thenAccept(reader)
-        .exceptionallyCompose(
-            failure -> {
-              timedOut = WorkloadException.isTimeout(failure);
-              return timedOut ? CompletableFuture.failedStage(failure) : connection.probe();
-            });
+        .exceptionallyCompose(failure -> {
+          timedOut = WorkloadException.isTimeout(failure);
+          return timedOut ? CompletableFuture.failedStage(failure) : connection.probe();
+        });
   }
 }

@@ -58,12 +58,11 @@ final class Fleet {
 
   /** Queues the clusters whose answer can change without a change of their own objects. */
   synchronized void review() {
-    answers.forEach(
-        (cluster, answer) -> {
-          if (!TIMELESS.contains(answer.cause()) || (sharedChanged && answer.readsShared())) {
-            background.add(cluster);
-          }
-        });
+    answers.forEach((cluster, answer) -> {
+      if (!TIMELESS.contains(answer.cause()) || (sharedChanged && answer.readsShared())) {
+        background.add(cluster);
+      }
+    });
     sharedChanged = false;
   }
 
@@ -93,12 +92,11 @@ final class Fleet {
         clustersWith(before.cause().need()).remove(cluster);
       }
     }
-    answer.ifPresent(
-        now -> {
-          answers.put(cluster, now);
-          counts.merge(now.cause(), 1, Integer::sum);
-          clustersWith(now.cause().need()).add(cluster);
-        });
+    answer.ifPresent(now -> {
+      answers.put(cluster, now);
+      counts.merge(now.cause(), 1, Integer::sum);
+      clustersWith(now.cause().need()).add(cluster);
+    });
   }
 
   /** Whether the counts include every stored cluster. */

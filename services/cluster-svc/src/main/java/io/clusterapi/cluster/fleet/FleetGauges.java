@@ -64,10 +64,8 @@ final class FleetGauges {
             .toList());
     overdue.register(
         fleet.findOverdue(MOST_NAMED).entrySet().stream()
-            .map(
-                entry ->
-                    MultiGauge.Row.of(
-                        tags(entry.getKey()).and("cause", entry.getValue().name()), 1))
+            .map(entry ->
+                MultiGauge.Row.of(tags(entry.getKey()).and("cause", entry.getValue().name()), 1))
             .toList());
   }
 

@@ -52,12 +52,11 @@ class FleetMetrics {
   private final Fleet fleet = new Fleet();
   private final FleetGauges gauges;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            Thread made = new Thread(work, "fleet-metrics");
-            made.setDaemon(true);
-            return made;
-          });
+      Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread made = new Thread(work, "fleet-metrics");
+        made.setDaemon(true);
+        return made;
+      });
   private volatile boolean following;
   private boolean listed;
 

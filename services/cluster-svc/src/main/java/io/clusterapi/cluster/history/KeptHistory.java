@@ -51,25 +51,20 @@ public record KeptHistory(
     return clusters.stream()
         .filter(cluster -> cluster.uid().equals(uid))
         .findFirst()
-        .orElseThrow(
-            () ->
-                ApiFailure.of(
-                    404,
-                    "NotFound",
-                    "the history of cluster %s/%s has no Cluster with uid \"%s\"; the known uids are %s"
-                        .formatted(
-                            namespace,
-                            name,
-                            uid,
-                            clusters.stream()
-                                .map(Lifetime::uid)
-                                .collect(Collectors.joining(", ")))));
+        .orElseThrow(() ->
+            ApiFailure.of(
+                404,
+                "NotFound",
+                "the history of cluster %s/%s has no Cluster with uid \"%s\"; the known uids are %s"
+                    .formatted(
+                        namespace,
+                        name,
+                        uid,
+                        clusters.stream().map(Lifetime::uid).collect(Collectors.joining(", ")))));
   }
 
   public Optional<Lifetime> findClusterAt(Instant at) {
-    return clusters.stream()
-        .filter(cluster -> cluster.includes(at))
-        .reduce((_, newer) -> newer);
+    return clusters.stream().filter(cluster -> cluster.includes(at)).reduce((_, newer) -> newer);
   }
 
   public Span spanOf(Lifetime cluster) {
@@ -97,11 +92,10 @@ public record KeptHistory(
     checkExists();
     Instant at =
         Times.parse(text, now)
-            .orElseThrow(
-                () ->
-                    ApiFailure.badRequest(
-                        "%s: expected a time such as %s or an age such as 1h30m, found \"%s\"; %s"
-                            .formatted(parameter, Times.format(since), text, describe())));
+            .orElseThrow(() ->
+                ApiFailure.badRequest(
+                    "%s: expected a time such as %s or an age such as 1h30m, found \"%s\"; %s"
+                        .formatted(parameter, Times.format(since), text, describe())));
     if (at.isAfter(now.plus(CLOCK_SKEW))) {
       throw ApiFailure.badRequest(
           "%s: %s is in the future; %s".formatted(parameter, Times.format(at), describe()));

@@ -94,23 +94,22 @@ class HistoryApi implements ExtraResource {
     Instant cutoff = retention.cutoff(clock.instant());
     return reader
         .listClusters(query.namespace(), query.name(), after, limit + 1)
-        .map(
-            clusters -> {
-              ObjectNode list = newDocument("ClusterHistoryList");
-              ArrayNode items = list.putArray("items");
-              for (Lifetime cluster : clusters.subList(0, Math.min(limit, clusters.size()))) {
-                if (!cluster.endedBefore(cutoff)) {
-                  ObjectNode item = items.addObject();
-                  item.put("namespace", cluster.namespace()).put("name", cluster.name());
-                  item.setAll(cluster.toJson());
-                }
-              }
-              if (clusters.size() > limit) {
-                Lifetime last = clusters.get(limit - 1);
-                putToken(list, last.namespace(), last.name(), last.uid());
-              }
-              return list;
-            });
+        .map(clusters -> {
+          ObjectNode list = newDocument("ClusterHistoryList");
+          ArrayNode items = list.putArray("items");
+          for (Lifetime cluster : clusters.subList(0, Math.min(limit, clusters.size()))) {
+            if (!cluster.endedBefore(cutoff)) {
+              ObjectNode item = items.addObject();
+              item.put("namespace", cluster.namespace()).put("name", cluster.name());
+              item.setAll(cluster.toJson());
+            }
+          }
+          if (clusters.size() > limit) {
+            Lifetime last = clusters.get(limit - 1);
+            putToken(list, last.namespace(), last.name(), last.uid());
+          }
+          return list;
+        });
   }
 
   private Uni<ObjectNode> readTimeline(HistoryQuery query, KeptHistory kept) {
@@ -128,21 +127,20 @@ class HistoryApi implements ExtraResource {
         new HistoryReader.Selection(kept, kept.spanOf(cluster), query.level(), query.kinds());
     return reader
         .listBefore(selection, until, beforeId, limit + 1)
-        .map(
-            items -> {
-              ObjectNode timeline = newDocument("ClusterHistory", kept);
-              timeline
-                  .withObjectProperty("metadata")
-                  .put("resourceVersion", Long.toString(kept.newestId()));
-              timeline.set("cluster", cluster.toJson());
-              ArrayNode entries = timeline.putArray("entries");
-              items.stream().limit(limit).forEach(item -> entries.add(item.shown()));
-              if (items.size() > limit) {
-                HistoryReader.Item last = items.get(limit - 1);
-                putToken(timeline, last.at().toEpochMilli(), last.id());
-              }
-              return timeline;
-            });
+        .map(items -> {
+          ObjectNode timeline = newDocument("ClusterHistory", kept);
+          timeline
+              .withObjectProperty("metadata")
+              .put("resourceVersion", Long.toString(kept.newestId()));
+          timeline.set("cluster", cluster.toJson());
+          ArrayNode entries = timeline.putArray("entries");
+          items.stream().limit(limit).forEach(item -> entries.add(item.shown()));
+          if (items.size() > limit) {
+            HistoryReader.Item last = items.get(limit - 1);
+            putToken(timeline, last.at().toEpochMilli(), last.id());
+          }
+          return timeline;
+        });
   }
 
   private Uni<ObjectNode> readMoment(HistoryQuery query, KeptHistory kept) {
@@ -150,14 +148,13 @@ class HistoryApi implements ExtraResource {
     String afterUid = query.place(OBJECT_PLACE).map(parts -> parts.getFirst()).orElse("");
     return reader
         .listObjects(kept, at, query.kinds(), afterUid, query.limit(OBJECTS_PER_PAGE))
-        .map(
-            page -> {
-              ObjectNode moment = newDocument("ClusterMoment", kept).put("at", Times.format(at));
-              kept.findClusterAt(at).ifPresent(cluster -> moment.set("cluster", cluster.toJson()));
-              moment.putArray("items").addAll(page.items());
-              page.lastUid().ifPresent(uid -> putToken(moment, uid));
-              return moment;
-            });
+        .map(page -> {
+          ObjectNode moment = newDocument("ClusterMoment", kept).put("at", Times.format(at));
+          kept.findClusterAt(at).ifPresent(cluster -> moment.set("cluster", cluster.toJson()));
+          moment.putArray("items").addAll(page.items());
+          page.lastUid().ifPresent(uid -> putToken(moment, uid));
+          return moment;
+        });
   }
 
   private static ObjectNode newDocument(String kind) {
@@ -185,12 +182,10 @@ class HistoryApi implements ExtraResource {
     Context context = vertx.getOrCreateContext();
     HttpServerResponse response = request.http().response();
     Future.fromCompletionStage(document.subscribeAsCompletionStage(), context)
-        .onSuccess(
-            body ->
-                ResponseWriter.write(vertx, response, Representation.JSON, 200, body, List.of()))
-        .onFailure(
-            failure ->
-                ResponseWriter.failure(
-                    response, Representation.JSON, request.explain().apply(failure)));
+        .onSuccess(body ->
+            ResponseWriter.write(vertx, response, Representation.JSON, 200, body, List.of()))
+        .onFailure(failure ->
+            ResponseWriter.failure(
+                response, Representation.JSON, request.explain().apply(failure)));
   }
 }

@@ -113,10 +113,8 @@ final class HistoryWatch {
     }
     return reader
         .listAfter(new HistoryReader.Selection(kept, span, level, query.kinds()), from, CHUNK)
-        .map(
-            items ->
-                new News(
-                    items, items.size() == CHUNK ? items.get(CHUNK - 1).id() : kept.newestId()));
+        .map(items ->
+            new News(items, items.size() == CHUNK ? items.get(CHUNK - 1).id() : kept.newestId()));
   }
 
   private void send(News news) {

@@ -36,11 +36,10 @@ class PeopleCall implements InternalCall {
           case "search" -> directory.search(request.path("text").asText());
           default -> throw ApiFailure.badRequest("action: expected put or search");
         };
-    return people.map(
-        found -> {
-          ObjectNode answer = Mapper.json().createObjectNode();
-          answer.putArray("people").addAll(found);
-          return answer;
-        });
+    return people.map(found -> {
+      ObjectNode answer = Mapper.json().createObjectNode();
+      answer.putArray("people").addAll(found);
+      return answer;
+    });
   }
 }

@@ -90,29 +90,27 @@ class TicketTable implements InternalCall {
         request.path("holders").valueStream().map(JsonNode::asText).toArray(String[]::new);
     return pool.preparedQuery("with found as (" + statement + ") select * from found order by 2")
         .execute(Tuple.tuple().addArrayOfString(holders))
-        .map(
-            rows -> {
-              ObjectNode answer = Mapper.json().createObjectNode();
-              ArrayNode tickets = answer.putArray("tickets");
-              for (Row row : rows) {
-                Instant expires = row.getOffsetDateTime(1).toInstant();
-                tickets
-                    .addObject()
-                    .put("holder", row.getString(0))
-                    .put("expires", expires.truncatedTo(ChronoUnit.SECONDS).toString());
-              }
-              return answer;
-            });
+        .map(rows -> {
+          ObjectNode answer = Mapper.json().createObjectNode();
+          ArrayNode tickets = answer.putArray("tickets");
+          for (Row row : rows) {
+            Instant expires = row.getOffsetDateTime(1).toInstant();
+            tickets
+                .addObject()
+                .put("holder", row.getString(0))
+                .put("expires", expires.truncatedTo(ChronoUnit.SECONDS).toString());
+          }
+          return answer;
+        });
   }
 
   private Uni<ObjectNode> run(String statement, Tuple values) {
     return pool.preparedQuery(statement)
         .execute(values)
-        .map(
-            rows -> {
-              ObjectNode answer = Mapper.json().createObjectNode();
-              rows.forEach(row -> answer.put("value", row.getString(0)));
-              return answer;
-            });
+        .map(rows -> {
+          ObjectNode answer = Mapper.json().createObjectNode();
+          rows.forEach(row -> answer.put("value", row.getString(0)));
+          return answer;
+        });
   }
 }

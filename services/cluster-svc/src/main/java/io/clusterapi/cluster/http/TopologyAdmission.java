@@ -133,11 +133,8 @@ class TopologyAdmission extends ModelRules {
       return Uni.createFrom().item(object);
     }
     return checkExpressions(kind, object, existing)
-        .chain(
-            () ->
-                kind.equals(CLASS)
-                    ? checkClass(object, existing)
-                    : completeCluster(object, existing));
+        .chain(() ->
+            kind.equals(CLASS) ? checkClass(object, existing) : completeCluster(object, existing));
   }
 
   private Uni<Void> checkExpressions(Kind kind, ObjectNode object, Optional<ObjectNode> existing) {
@@ -166,18 +163,16 @@ class TopologyAdmission extends ModelRules {
             CLASS,
             reference.path("namespace").asText(namespace(cluster)),
             reference.path("name").asText())
-        .chain(
-            found -> {
-              if (found.isEmpty() || !ClassInUse.refersTo(cluster, found.get().object())) {
-                return Uni.createFrom().item(cluster);
-              }
-              return readControlPlaneMachines(cluster, existing)
-                  .chain(
-                      machines ->
-                          threads.run(
-                              namespace(cluster),
-                              () -> complete(cluster, existing, found.get().object(), machines)));
-            });
+        .chain(found -> {
+          if (found.isEmpty() || !ClassInUse.refersTo(cluster, found.get().object())) {
+            return Uni.createFrom().item(cluster);
+          }
+          return readControlPlaneMachines(cluster, existing)
+              .chain(machines ->
+                  threads.run(
+                      namespace(cluster),
+                      () -> complete(cluster, existing, found.get().object(), machines)));
+        });
   }
 
   private static ObjectNode complete(
@@ -217,22 +212,19 @@ class TopologyAdmission extends ModelRules {
             namespace(cluster),
             CurrentTopology.controlPlaneSelector(cluster.at("/metadata/name").asText()))
         // machine-svc may be restarting. The gateway has waited only for this service.
-        .onFailure(
-            failure ->
-                failure instanceof ServiceClient.Failure known
-                    && known.problem() == ServiceClient.Problem.OwnerAway)
+        .onFailure(failure ->
+            failure instanceof ServiceClient.Failure known
+                && known.problem() == ServiceClient.Problem.OwnerAway)
         .retry()
         .withBackOff(Duration.ofMillis(200), Duration.ofSeconds(1))
         .expireIn(RESTART.toMillis())
-        .map(
-            machines ->
-                machines.stream().map(machine -> Mapper.fromTree(machine, Machine.class)).toList())
+        .map(machines ->
+            machines.stream().map(machine -> Mapper.fromTree(machine, Machine.class)).toList())
         .onFailure()
-        .transform(
-            _ ->
-                ApiFailure.unavailable(
-                    1,
-                    "cannot check spec.topology.version, because the control plane's Machines cannot be read; try again"));
+        .transform(_ ->
+            ApiFailure.unavailable(
+                1,
+                "cannot check spec.topology.version, because the control plane's Machines cannot be read; try again"));
   }
 
   /**
@@ -245,15 +237,13 @@ class TopologyAdmission extends ModelRules {
     return threads
         .run(namespace(clusterClass), () -> ClassCheck.problems(spec(clusterClass)))
         .invoke(errors -> refuseIfAny(CLASS, clusterClass, errors))
-        .chain(
-            () ->
-                existing.isEmpty()
-                    ? Uni.createFrom().item(List.<Cluster>of())
-                    : listUsers(clusterClass))
-        .invoke(
-            clusters ->
-                refuseIfAny(
-                    CLASS, clusterClass, TopologyCheck.checkUsers(spec(clusterClass), clusters)))
+        .chain(() ->
+            existing.isEmpty()
+                ? Uni.createFrom().item(List.<Cluster>of())
+                : listUsers(clusterClass))
+        .invoke(clusters ->
+            refuseIfAny(
+                CLASS, clusterClass, TopologyCheck.checkUsers(spec(clusterClass), clusters)))
         .replaceWith(clusterClass);
   }
 
@@ -261,14 +251,13 @@ class TopologyAdmission extends ModelRules {
   private Uni<List<Cluster>> listUsers(ObjectNode clusterClass) {
     return store
         .list(new ResourceQuery(CLUSTER, Optional.empty(), 0, Optional.empty()))
-        .map(
-            page ->
-                page.items().stream()
-                    .map(StoredResource::object)
-                    .filter(cluster -> ClassInUse.refersTo(cluster, clusterClass))
-                    .filter(cluster -> !cluster.path("metadata").has("deletionTimestamp"))
-                    .map(cluster -> Mapper.fromTree(cluster, Cluster.class))
-                    .toList());
+        .map(page ->
+            page.items().stream()
+                .map(StoredResource::object)
+                .filter(cluster -> ClassInUse.refersTo(cluster, clusterClass))
+                .filter(cluster -> !cluster.path("metadata").has("deletionTimestamp"))
+                .map(cluster -> Mapper.fromTree(cluster, Cluster.class))
+                .toList());
   }
 
   private static String namespace(ObjectNode object) {

@@ -35,18 +35,15 @@ record UnverifiedEndpoint(ServiceClient objects, TopologyThreads threads) {
     return objects
         .secret(namespace, name + "-kubeconfig")
         .onFailure()
-        .transform(
-            _ ->
-                ApiFailure.unavailable(
-                    1,
-                    "cannot check " + FIELD + ", because the kubeconfig cannot be read; try again"))
+        .transform(_ ->
+            ApiFailure.unavailable(
+                1, "cannot check " + FIELD + ", because the kubeconfig cannot be read; try again"))
         .chain(secret -> threads.run(namespace, () -> isServerOf(secret, endpoint.get())))
-        .invoke(
-            works -> {
-              if (!works) {
-                throw rejection(name, endpoint.get());
-              }
-            })
+        .invoke(works -> {
+          if (!works) {
+            throw rejection(name, endpoint.get());
+          }
+        })
         .replaceWithVoid();
   }
 

@@ -34,10 +34,8 @@ final class WindowInForce {
             ? Uni.createFrom().voidItem()
             : store
                 .watch(written.kind(), Optional.of(written.namespace()), written.revision())
-                .filter(
-                    change ->
-                        change.resource().uid().equals(written.uid())
-                            && isPlanned(change.resource()))
+                .filter(change ->
+                    change.resource().uid().equals(written.uid()) && isPlanned(change.resource()))
                 .toUni();
     return planned
         .chain(() -> awaitMarks(store, written, mark))
@@ -65,22 +63,21 @@ final class WindowInForce {
     Optional<String> namespace = Optional.of(written.namespace());
     return store
         .list(new ResourceQuery(clusters, namespace, 0, Optional.empty()))
-        .call(
-            page -> {
-              Set<String> unmarked =
-                  page.items().stream()
-                      .filter(cluster -> lacksMark(cluster, selector, mark))
-                      .map(StoredResource::uid)
-                      .collect(Collectors.toCollection(HashSet::new));
-              return unmarked.isEmpty()
-                  ? Uni.createFrom().voidItem()
-                  : store
-                      .watch(clusters, namespace, page.revision())
-                      .filter(change -> !lacksMark(change.resource(), selector, mark))
-                      .invoke(change -> unmarked.remove(change.resource().uid()))
-                      .filter(_ -> unmarked.isEmpty())
-                      .toUni();
-            });
+        .call(page -> {
+          Set<String> unmarked =
+              page.items().stream()
+                  .filter(cluster -> lacksMark(cluster, selector, mark))
+                  .map(StoredResource::uid)
+                  .collect(Collectors.toCollection(HashSet::new));
+          return unmarked.isEmpty()
+              ? Uni.createFrom().voidItem()
+              : store
+                  .watch(clusters, namespace, page.revision())
+                  .filter(change -> !lacksMark(change.resource(), selector, mark))
+                  .invoke(change -> unmarked.remove(change.resource().uid()))
+                  .filter(_ -> unmarked.isEmpty())
+                  .toUni();
+        });
   }
 
   private static boolean lacksMark(StoredResource cluster, LabelSelector selector, String mark) {

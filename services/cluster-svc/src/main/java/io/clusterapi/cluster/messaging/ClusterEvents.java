@@ -73,16 +73,15 @@ public final class ClusterEvents {
             status.failureDomains == null
                 ? List.of()
                 : status.failureDomains.stream()
-                    .map(
-                        domain ->
-                            FailureDomain.newBuilder()
-                                .setName(domain.name)
-                                .setControlPlane(Boolean.TRUE.equals(domain.controlPlane))
-                                .setAttributes(
-                                    domain.attributes == null
-                                        ? new HashMap<>()
-                                        : new HashMap<>(domain.attributes))
-                                .build())
+                    .map(domain ->
+                        FailureDomain.newBuilder()
+                            .setName(domain.name)
+                            .setControlPlane(Boolean.TRUE.equals(domain.controlPlane))
+                            .setAttributes(
+                                domain.attributes == null
+                                    ? new HashMap<>()
+                                    : new HashMap<>(domain.attributes))
+                            .build())
                     .toList())
         .setDeletionStage(Clusters.stage(cluster))
         .setConditions(Metas.conditions(status.conditions))

@@ -61,12 +61,11 @@ public class HistoryConsumer implements HealthIndicator {
   private final Clock clock;
   private final EventCodec codec = new EventCodec();
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            Thread made = new Thread(work, "history");
-            made.setDaemon(true);
-            return made;
-          });
+      Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread made = new Thread(work, "history");
+        made.setDaemon(true);
+        return made;
+      });
   private final Progress progress = new Progress("history-store", "store the history");
 
   HistoryConsumer(
@@ -163,15 +162,14 @@ public class HistoryConsumer implements HealthIndicator {
         .withBackOff(Duration.ofMillis(100), Duration.ofSeconds(2))
         .indefinitely()
         .onFailure(HistoryConsumer::isPermanent)
-        .recoverWithUni(
-            failure -> {
-              if (batch.size() == 1) {
-                return deadLetters.send(batch.getFirst().record(), failure.getMessage());
-              }
-              int half = batch.size() / 2;
-              return store(batch.subList(0, half))
-                  .chain(() -> store(batch.subList(half, batch.size())));
-            });
+        .recoverWithUni(failure -> {
+          if (batch.size() == 1) {
+            return deadLetters.send(batch.getFirst().record(), failure.getMessage());
+          }
+          int half = batch.size() / 2;
+          return store(batch.subList(0, half))
+              .chain(() -> store(batch.subList(half, batch.size())));
+        });
   }
 
   private static boolean isPermanent(Throwable failure) {

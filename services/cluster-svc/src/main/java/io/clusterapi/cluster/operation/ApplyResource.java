@@ -59,10 +59,9 @@ class ApplyResource implements OperationHandler {
     String namespace = request.path("namespace").asText();
     String cluster = request.path("cluster").asText();
     return contents(request)
-        .flatMap(
-            contents ->
-                workloads.visit(
-                    namespace, cluster, connection -> apply(request, contents, connection)));
+        .flatMap(contents ->
+            workloads.visit(
+                namespace, cluster, connection -> apply(request, contents, connection)));
   }
 
   private Uni<Map<String, String>> contents(JsonNode request) {
@@ -169,15 +168,14 @@ class ApplyResource implements OperationHandler {
 
   private static Map<String, String> ofConfigMap(Optional<ConfigMap> configMap, String name) {
     return configMap
-        .map(
-            found -> {
-              Map<String, String> contents = new TreeMap<>();
-              if (found.getData() != null) {
-                contents.putAll(found.getData());
-              }
-              contents.putAll(decodeValues(found.getBinaryData()));
-              return contents;
-            })
+        .map(found -> {
+          Map<String, String> contents = new TreeMap<>();
+          if (found.getData() != null) {
+            contents.putAll(found.getData());
+          }
+          contents.putAll(decodeValues(found.getBinaryData()));
+          return contents;
+        })
         .orElseThrow(() -> missing("ConfigMap", name));
   }
 
@@ -189,10 +187,8 @@ class ApplyResource implements OperationHandler {
   private static Map<String, String> decodeValues(Map<String, String> data) {
     Map<String, String> contents = new TreeMap<>();
     if (data != null) {
-      data.forEach(
-          (key, value) ->
-              contents.put(
-                  key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
+      data.forEach((key, value) ->
+          contents.put(key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
     }
     return contents;
   }

@@ -95,16 +95,15 @@ class ApplyTopology implements OperationHandler {
   public Uni<OperationResult> run(OperationTry attempt) {
     TopologyRequest request = readRequest(attempt);
     return findOwn(Cluster.class, request.namespace(), request.cluster())
-        .chain(
-            cluster -> {
-              if (cluster.isEmpty()
-                  || cluster.get().getMetadata().getDeletionTimestamp() != null
-                  || cluster.get().getSpec().controlPlaneRef == null) {
-                return Uni.createFrom()
-                    .item(result(request, Optional.empty(), List.of(), List.of(), null));
-              }
-              return readClass(cluster.get()).chain(found -> apply(request, cluster.get(), found));
-            });
+        .chain(cluster -> {
+          if (cluster.isEmpty()
+              || cluster.get().getMetadata().getDeletionTimestamp() != null
+              || cluster.get().getSpec().controlPlaneRef == null) {
+            return Uni.createFrom()
+                .item(result(request, Optional.empty(), List.of(), List.of(), null));
+          }
+          return readClass(cluster.get()).chain(found -> apply(request, cluster.get(), found));
+        });
   }
 
   /**
@@ -116,24 +115,20 @@ class ApplyTopology implements OperationHandler {
     Cluster cluster = Mapper.copy(stored, Cluster.class);
     cluster.getSpec().topology.version = version;
     return readClass(cluster)
-        .chain(
-            found -> {
-              ClusterClassSpec spec = found.getSpec();
-              if (spec.kubernetesVersions == null) {
-                spec.kubernetesVersions = via;
-              }
-              return Uni.combine()
-                  .all()
-                  .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
-                  .withUni(
-                      (templates, before) ->
-                          planning
-                              .planFinalState(cluster, found, templates, before)
-                              .map(
-                                  plan ->
-                                      new PlannedCluster(
-                                          cluster, spec, plan, before, Optional.empty())));
-            });
+        .chain(found -> {
+          ClusterClassSpec spec = found.getSpec();
+          if (spec.kubernetesVersions == null) {
+            spec.kubernetesVersions = via;
+          }
+          return Uni.combine()
+              .all()
+              .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
+              .withUni((templates, before) ->
+                  planning
+                      .planFinalState(cluster, found, templates, before)
+                      .map(plan ->
+                          new PlannedCluster(cluster, spec, plan, before, Optional.empty())));
+        });
   }
 
   Uni<ClusterClass> readClass(Cluster cluster) {
@@ -142,44 +137,35 @@ class ApplyTopology implements OperationHandler {
             ClusterClass.class,
             ClassInUse.namespace(cluster),
             cluster.getSpec().topology.classRef.name)
-        .map(
-            found ->
-                found
-                    .filter(one -> ClassInUse.isOpenTo(one.getMetadata(), namespace))
-                    .orElseThrow(
-                        () ->
-                            OperationFailure.terminal(
-                                "ClusterClassMissing", "the ClusterClass no longer exists")));
+        .map(found ->
+            found
+                .filter(one -> ClassInUse.isOpenTo(one.getMetadata(), namespace))
+                .orElseThrow(() ->
+                    OperationFailure.terminal(
+                        "ClusterClassMissing", "the ClusterClass no longer exists")));
   }
 
   <T extends HasMetadata> Uni<Optional<T>> findOwn(Class<T> type, String namespace, String name) {
     return store
         .find(Kinds.of(type), namespace, name)
-        .map(
-            found ->
-                found.map(
-                    stored ->
-                        Mapper.fromTree(
-                            Schemas.of(Kinds.of(type)).decodable(stored.object()), type)));
+        .map(found ->
+            found.map(stored ->
+                Mapper.fromTree(Schemas.of(Kinds.of(type)).decodable(stored.object()), type)));
   }
 
   private Uni<OperationResult> apply(
       TopologyRequest request, Cluster cluster, ClusterClass clusterClass) {
     ClusterClassSpec spec = clusterClass.getSpec();
     return Uni.createFrom()
-        .deferred(
-            () ->
-                Uni.combine()
-                    .all()
-                    .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
-                    .asTuple())
-        .chain(
-            read ->
-                decide(cluster, clusterClass, read.getItem1(), read.getItem2())
-                    .chain(
-                        next ->
-                            applyAndSummarize(
-                                request, next.plan(), read.getItem2(), next.rollouts())))
+        .deferred(() ->
+            Uni.combine()
+                .all()
+                .unis(readTemplates(cluster, spec), readStoredObjects(cluster, spec))
+                .asTuple())
+        .chain(read ->
+            decide(cluster, clusterClass, read.getItem1(), read.getItem2())
+                .chain(next ->
+                    applyAndSummarize(request, next.plan(), read.getItem2(), next.rollouts())))
         .onFailure(TopologyFailure.class)
         .transform(e -> OperationFailure.terminal(((TopologyFailure) e).reason(), e.getMessage()))
         .onFailure(ServiceClient.Failure.class)
@@ -206,34 +192,27 @@ class ApplyTopology implements OperationHandler {
         .plan(cluster, clusterClass, templates, before)
         .call(plan -> checkSecrets(plan, inputs, before))
         .call(this::checkForeignObjects)
-        .chain(
-            plan -> {
-              Optional<ClusterRollout> state =
-                  ClusterRollout.of(cluster.getMetadata().getAnnotations());
-              boolean held =
-                  TopologyHold.isControlPlaneHeld(before)
-                      || state.filter(Clearance::isHolding).isPresent();
-              if (state.isEmpty() && !held) {
-                return Uni.createFrom().item(new Decision(plan, _ -> null));
-              }
-              Uni<TopologyPlan> last =
-                  plan.upgrade().reason().isEmpty()
-                      ? Uni.createFrom().item(plan)
-                      : planning.planFinalState(cluster, clusterClass, templates, before);
-              return last.chain(
-                  found -> {
-                    TopologyPlan next = held ? TopologyHold.keepScaling(plan, found, before) : plan;
-                    return state.isEmpty()
-                        ? Uni.createFrom().item(new Decision(next, _ -> null))
-                        : decideHeld(
-                            cluster.getMetadata().getNamespace(),
-                            next,
-                            found,
-                            inputs,
-                            before,
-                            state.get());
-                  });
-            });
+        .chain(plan -> {
+          Optional<ClusterRollout> state =
+              ClusterRollout.of(cluster.getMetadata().getAnnotations());
+          boolean held =
+              TopologyHold.isControlPlaneHeld(before)
+                  || state.filter(Clearance::isHolding).isPresent();
+          if (state.isEmpty() && !held) {
+            return Uni.createFrom().item(new Decision(plan, _ -> null));
+          }
+          Uni<TopologyPlan> last =
+              plan.upgrade().reason().isEmpty()
+                  ? Uni.createFrom().item(plan)
+                  : planning.planFinalState(cluster, clusterClass, templates, before);
+          return last.chain(found -> {
+            TopologyPlan next = held ? TopologyHold.keepScaling(plan, found, before) : plan;
+            return state.isEmpty()
+                ? Uni.createFrom().item(new Decision(next, _ -> null))
+                : decideHeld(
+                    cluster.getMetadata().getNamespace(), next, found, inputs, before, state.get());
+          });
+        });
   }
 
   private Uni<Decision> decideHeld(
@@ -246,9 +225,8 @@ class ApplyTopology implements OperationHandler {
     return threads
         .run(namespace, () -> TopologyHold.findUncertain(last, before))
         .chain(this::preview)
-        .chain(
-            previews ->
-                threads.run(namespace, () -> new TopologyHold(next, last, before, previews, state)))
+        .chain(previews ->
+            threads.run(namespace, () -> new TopologyHold(next, last, before, previews, state)))
         .call(hold -> checkSecrets(hold.plan(), inputs, before))
         .map(hold -> new Decision(hold.plan(), hold::report));
   }
@@ -257,16 +235,15 @@ class ApplyTopology implements OperationHandler {
   Uni<Void> checkSecrets(TopologyPlan plan, List<ObjectNode> inputs, List<ObjectNode> before) {
     List<Uni<ObjectNode>> checks = new ArrayList<>();
     SecretRestriction.find(inputs)
-        .ifPresent(
-            restriction -> {
-              for (ObjectNode object : restriction.selectGuarded(plan)) {
-                Kind kind = CurrentTopology.kind(object.path("kind").asText());
-                checks.add(
-                    objects
-                        .previewApply(kind, object, TopologyLabels.MANAGER)
-                        .invoke(planned -> restriction.requireUnchanged(planned, before)));
-              }
-            });
+        .ifPresent(restriction -> {
+          for (ObjectNode object : restriction.selectGuarded(plan)) {
+            Kind kind = CurrentTopology.kind(object.path("kind").asText());
+            checks.add(
+                objects
+                    .previewApply(kind, object, TopologyLabels.MANAGER)
+                    .invoke(planned -> restriction.requireUnchanged(planned, before)));
+          }
+        });
     return joinAll(checks).replaceWithVoid();
   }
 
@@ -279,10 +256,9 @@ class ApplyTopology implements OperationHandler {
   private Uni<List<ObjectNode>> preview(List<ObjectNode> desired) {
     return joinAll(
         desired.stream()
-            .map(
-                object ->
-                    objects.previewApply(
-                        CurrentTopology.kindOf(object), object, TopologyLabels.MANAGER))
+            .map(object ->
+                objects.previewApply(
+                    CurrentTopology.kindOf(object), object, TopologyLabels.MANAGER))
             .toList());
   }
 
@@ -295,12 +271,10 @@ class ApplyTopology implements OperationHandler {
       List<ObjectNode> before,
       Function<List<ObjectNode>, List<PartRollout>> rollouts) {
     return applyPlan(plan, request.namespace(), before)
-        .chain(
-            after ->
-                threads.run(
-                    request.namespace(),
-                    () ->
-                        result(request, Optional.of(plan), before, after, rollouts.apply(after))));
+        .chain(after ->
+            threads.run(
+                request.namespace(),
+                () -> result(request, Optional.of(plan), before, after, rollouts.apply(after))));
   }
 
   /**
@@ -378,15 +352,12 @@ class ApplyTopology implements OperationHandler {
     }
     List<Uni<Void>> deletions =
         plan.delete().stream()
-            .map(
-                unwanted ->
-                    objects.delete(findKind(unwanted.kind(), before), namespace, unwanted.name()))
+            .map(unwanted ->
+                objects.delete(findKind(unwanted.kind(), before), namespace, unwanted.name()))
             .toList();
     return last.chain(() -> joinAll(deletions))
-        .chain(
-            () ->
-                joinAll(
-                    before.stream().flatMap(object -> release(object, objects).stream()).toList()))
+        .chain(() ->
+            joinAll(before.stream().flatMap(object -> release(object, objects).stream()).toList()))
         .replaceWith(applied);
   }
 
@@ -394,21 +365,18 @@ class ApplyTopology implements OperationHandler {
   static Optional<Uni<Void>> release(ObjectNode object, ServiceClient objects) {
     return TopologyFinalizer.ofKind(object.path("kind").asText())
         .filter(_ -> object.path("metadata").has("deletionTimestamp"))
-        .filter(
-            _ ->
-                TopologyFinalizer.isDue(
-                    Mapper.fromTree(object, CurrentTopology.kindOf(object).type())))
-        .map(
-            finalizer ->
-                objects.patchMetadata(
-                    CurrentTopology.kindOf(object),
-                    object,
-                    "finalizers",
-                    object
-                        .at("/metadata/finalizers")
-                        .valueStream()
-                        .filter(other -> !other.asText().equals(finalizer.key()))
-                        .toList()));
+        .filter(_ ->
+            TopologyFinalizer.isDue(Mapper.fromTree(object, CurrentTopology.kindOf(object).type())))
+        .map(finalizer ->
+            objects.patchMetadata(
+                CurrentTopology.kindOf(object),
+                object,
+                "finalizers",
+                object
+                    .at("/metadata/finalizers")
+                    .valueStream()
+                    .filter(other -> !other.asText().equals(finalizer.key()))
+                    .toList()));
   }
 
   /**

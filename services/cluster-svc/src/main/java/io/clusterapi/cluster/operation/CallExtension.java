@@ -93,16 +93,14 @@ class CallExtension implements OperationHandler {
             Math.min(LONGEST_PAUSE.toSeconds(), 1L << Math.min(request.round(), 10)));
     return client
         .read(call.extension())
-        .chain(
-            extension ->
-                switch (call.call().hook()) {
-                  case Discovery -> discover(extension);
-                  case DiscoverVariables -> discoverVariables(extension, call);
-                  default -> callHook(extension, call);
-                })
-        .onFailure(
-            failure ->
-                failure instanceof ExtensionFailure || failure instanceof ServiceClient.Failure)
+        .chain(extension ->
+            switch (call.call().hook()) {
+              case Discovery -> discover(extension);
+              case DiscoverVariables -> discoverVariables(extension, call);
+              default -> callHook(extension, call);
+            })
+        .onFailure(failure ->
+            failure instanceof ExtensionFailure || failure instanceof ServiceClient.Failure)
         .recoverWithItem(failure -> new Answer(failure.getMessage(), "", after(pause), null))
         .map(answer -> OperationResult.of(Mapper.valueToTree(answer).toString()));
   }
@@ -110,23 +108,19 @@ class CallExtension implements OperationHandler {
   private Uni<Answer> discover(ExtensionConfig extension) {
     ObjectNode content = Mapper.json().createObjectNode();
     return readAuthority(extension)
-        .invoke(
-            authority ->
-                authority.ifPresent(
-                    bundle -> {
-                      extension.getSpec().clientConfig.caBundle = bundle;
-                      content.put("caBundle", bundle);
-                    }))
+        .invoke(authority ->
+            authority.ifPresent(bundle -> {
+              extension.getSpec().clientConfig.caBundle = bundle;
+              content.put("caBundle", bundle);
+            }))
         .chain(() -> client.discover(extension))
-        .map(
-            answer -> {
-              content.set(
-                  "handlers",
-                  Mapper.json()
-                      .valueToTree(
-                          Answers.readHandlers(answer, extension.getMetadata().getName())));
-              return new Answer("", "", after(REDISCOVERY), content);
-            });
+        .map(answer -> {
+          content.set(
+              "handlers",
+              Mapper.json()
+                  .valueToTree(Answers.readHandlers(answer, extension.getMetadata().getName())));
+          return new Answer("", "", after(REDISCOVERY), content);
+        });
   }
 
   /** The {@code caBundle} from the Secret that the annotation names. */
@@ -139,12 +133,11 @@ class CallExtension implements OperationHandler {
     int slash = secret.indexOf('/');
     return services
         .secret(secret.substring(0, slash), secret.substring(slash + 1))
-        .map(
-            found ->
-                Optional.of(
-                    keepCertificates(
-                        found.map(Secret::getData).map(data -> data.get("ca.crt")).orElse(""),
-                        secret)));
+        .map(found ->
+            Optional.of(
+                keepCertificates(
+                    found.map(Secret::getData).map(data -> data.get("ca.crt")).orElse(""),
+                    secret)));
   }
 
   /** Anything else in the Secret, such as a key, stays there. */
@@ -166,43 +159,36 @@ class CallExtension implements OperationHandler {
   private Uni<Answer> discoverVariables(ExtensionConfig extension, ExtensionCall call) {
     return store
         .find(Kinds.of(ClusterClass.class), call.namespace(), call.name())
-        .map(
-            found ->
-                found.stream()
-                    .flatMap(
-                        stored ->
-                            ClassVariables.findDiscovering(
-                                Mapper.fromTree(stored.object(), ClusterClass.class).getSpec())
-                                .stream())
-                    .filter(patch -> patch.name.equals(call.patch()))
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            new ExtensionFailure(
-                                "the external patch that calls this extension no longer exists in the ClusterClass")))
-        .chain(
-            patch ->
-                client.call(
-                    extension,
-                    call.handler(),
-                    Hook.DiscoverVariables,
-                    ExternalPatches.newRequest(Hook.DiscoverVariables, patch)))
-        .invoke(
-            answer -> {
-              if (Mapper.toBytes(answer).length > MAX_VARIABLES_BYTES) {
-                throw new ExtensionFailure(
-                    "the variable definitions in the extension's response are larger than "
-                        + MAX_VARIABLES_BYTES
-                        + " bytes");
-              }
-            })
-        .chain(
-            answer ->
-                threads.run(
-                    call.namespace(), () -> ClassCheck.readDiscovered(answer.path("variables"))))
-        .map(
-            variables ->
-                new Answer("", "", after(REDISCOVERY), Mapper.json().valueToTree(variables)));
+        .map(found ->
+            found.stream()
+                .flatMap(stored ->
+                    ClassVariables.findDiscovering(
+                        Mapper.fromTree(stored.object(), ClusterClass.class).getSpec())
+                        .stream())
+                .filter(patch -> patch.name.equals(call.patch()))
+                .findFirst()
+                .orElseThrow(() ->
+                    new ExtensionFailure(
+                        "the external patch that calls this extension no longer exists in the ClusterClass")))
+        .chain(patch ->
+            client.call(
+                extension,
+                call.handler(),
+                Hook.DiscoverVariables,
+                ExternalPatches.newRequest(Hook.DiscoverVariables, patch)))
+        .invoke(answer -> {
+          if (Mapper.toBytes(answer).length > MAX_VARIABLES_BYTES) {
+            throw new ExtensionFailure(
+                "the variable definitions in the extension's response are larger than "
+                    + MAX_VARIABLES_BYTES
+                    + " bytes");
+          }
+        })
+        .chain(answer ->
+            threads.run(
+                call.namespace(), () -> ClassCheck.readDiscovered(answer.path("variables"))))
+        .map(variables ->
+            new Answer("", "", after(REDISCOVERY), Mapper.json().valueToTree(variables)));
   }
 
   private Uni<Answer> callHook(ExtensionConfig extension, ExtensionCall call) {
@@ -210,22 +196,19 @@ class CallExtension implements OperationHandler {
     return store
         .find(Kinds.of(Cluster.class), call.namespace(), call.name())
         .map(found -> found.orElseThrow(() -> new ExtensionFailure("the Cluster no longer exists")))
-        .chain(
-            cluster ->
-                client.call(
-                    extension, call.handler(), hook, call.call().toRequest(cluster.object())))
-        .map(
-            answer -> {
-              long seconds =
-                  Math.min(answer.path("retryAfterSeconds").asLong(), LONGEST_HOLD.toSeconds());
-              return seconds <= 0 || hook == Hook.AfterControlPlaneInitialized
-                  ? new Answer("", "", 0, null)
-                  : new Answer(
-                      "",
-                      "is blocking the Cluster" + Answers.describeMessage(answer),
-                      after(Duration.ofSeconds(seconds)),
-                      null);
-            });
+        .chain(cluster ->
+            client.call(extension, call.handler(), hook, call.call().toRequest(cluster.object())))
+        .map(answer -> {
+          long seconds =
+              Math.min(answer.path("retryAfterSeconds").asLong(), LONGEST_HOLD.toSeconds());
+          return seconds <= 0 || hook == Hook.AfterControlPlaneInitialized
+              ? new Answer("", "", 0, null)
+              : new Answer(
+                  "",
+                  "is blocking the Cluster" + Answers.describeMessage(answer),
+                  after(Duration.ofSeconds(seconds)),
+                  null);
+        });
   }
 
   private long after(Duration pause) {

@@ -43,24 +43,21 @@ record CloudPreflight(ServiceClient services, Cluster cluster, PreflightRequest 
           .item(complete(List.of(), "The cluster does not use a built-in infrastructure provider"));
     }
     return inTurn(steps, step -> check(step, provider.get()))
-        .map(
-            all ->
-                complete(
-                    all.stream().flatMap(List::stream).toList(),
-                    "The infrastructure provider has nothing to check for this upgrade"))
+        .map(all ->
+            complete(
+                all.stream().flatMap(List::stream).toList(),
+                "The infrastructure provider has nothing to check for this upgrade"))
         .ifNoItem()
         .after(TIME_LIMIT)
-        .failWith(
-            () ->
-                new ServiceClient.Failure(
-                    ServiceClient.Problem.OwnerAway, "the request timed out", null))
+        .failWith(() ->
+            new ServiceClient.Failure(
+                ServiceClient.Problem.OwnerAway, "the request timed out", null))
         .onFailure()
-        .recoverWithItem(
-            failure ->
-                CloudQuestion.unanswered(
-                    "Cluster " + cluster.getMetadata().getName(),
-                    "%s could not run the check: %s"
-                        .formatted(provider.get().service(), failure.getMessage())));
+        .recoverWithItem(failure ->
+            CloudQuestion.unanswered(
+                "Cluster " + cluster.getMetadata().getName(),
+                "%s could not run the check: %s"
+                    .formatted(provider.get().service(), failure.getMessage())));
   }
 
   private static List<UpgradeFinding> complete(List<UpgradeFinding> findings, String whySkipped) {
@@ -80,17 +77,14 @@ record CloudPreflight(ServiceClient services, Cluster cluster, PreflightRequest 
             whole.groups().stream().filter(group -> isOf(provider, group.machines())).toList(),
             whole.ofClass());
     return inTurn(step.groups(), group -> readInfrastructure(step, group.machines()))
-        .map(
-            found ->
-                new CloudQuestion(
-                    cluster, request, step, found.stream().flatMap(Optional::stream).toList()))
-        .chain(
-            question ->
-                ask(provider, question.forAll())
-                    .chain(
-                        all ->
-                            inTurn(question.forEachAfter(all), one -> ask(provider, one))
-                                .map(each -> question.judge(all, each))));
+        .map(found ->
+            new CloudQuestion(
+                cluster, request, step, found.stream().flatMap(Optional::stream).toList()))
+        .chain(question ->
+            ask(provider, question.forAll())
+                .chain(all ->
+                    inTurn(question.forEachAfter(all), one -> ask(provider, one))
+                        .map(each -> question.judge(all, each))));
   }
 
   private static boolean isOf(Owner provider, MachineGroup group) {
@@ -114,33 +108,31 @@ record CloudPreflight(ServiceClient services, Cluster cluster, PreflightRequest 
   /** A provider runs a few checks at a time, and refuses the others. */
   private Uni<CheckReport> ask(Owner provider, CheckRequest question) {
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                services
-                    .waiting(TIME_LIMIT.toMillis())
-                    .send(
-                        provider,
-                        HttpMethod.POST,
-                        InternalCall.PATH + CheckRequest.CALL,
-                        Map.of("Content-Type", "application/json"),
-                        Mapper.toBytes(Mapper.valueToTree(question)))
-                    .toCompletionStage())
-        .chain(
-            reply -> {
-              if (reply.code() == 429) {
-                return Uni.createFrom()
-                    .voidItem()
-                    .onItem()
-                    .delayIt()
-                    .by(Duration.ofSeconds(1))
-                    .chain(() -> ask(provider, question));
-              }
-              if (!reply.ok()) {
-                throw new ServiceClient.Failure(
-                    ServiceClient.Problem.OwnerFailed, "it returned HTTP " + reply.code(), null);
-              }
-              return Uni.createFrom().item(Mapper.value(reply.body(), CheckReport.class));
-            });
+        .completionStage(() ->
+            services
+                .waiting(TIME_LIMIT.toMillis())
+                .send(
+                    provider,
+                    HttpMethod.POST,
+                    InternalCall.PATH + CheckRequest.CALL,
+                    Map.of("Content-Type", "application/json"),
+                    Mapper.toBytes(Mapper.valueToTree(question)))
+                .toCompletionStage())
+        .chain(reply -> {
+          if (reply.code() == 429) {
+            return Uni.createFrom()
+                .voidItem()
+                .onItem()
+                .delayIt()
+                .by(Duration.ofSeconds(1))
+                .chain(() -> ask(provider, question));
+          }
+          if (!reply.ok()) {
+            throw new ServiceClient.Failure(
+                ServiceClient.Problem.OwnerFailed, "it returned HTTP " + reply.code(), null);
+          }
+          return Uni.createFrom().item(Mapper.value(reply.body(), CheckReport.class));
+        });
   }
 
   static <A, B> Uni<List<B>> inTurn(List<A> inputs, Function<A, Uni<B>> work) {

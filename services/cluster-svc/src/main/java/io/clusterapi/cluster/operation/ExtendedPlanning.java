@@ -57,19 +57,18 @@ class ExtendedPlanning {
     ExternalPatches external = new ExternalPatches(clusterClass);
     return client
         .list()
-        .chain(
-            registered ->
-                planUntilAnswered(
-                    namespace,
-                    external,
-                    () ->
-                        TopologyPlanner.plan(
-                            cluster,
-                            ClassVariables.completeSpec(clusterClass),
-                            templates,
-                            CurrentTopology.of(stored),
-                            !registered.isEmpty(),
-                            external)))
+        .chain(registered ->
+            planUntilAnswered(
+                namespace,
+                external,
+                () ->
+                    TopologyPlanner.plan(
+                        cluster,
+                        ClassVariables.completeSpec(clusterClass),
+                        templates,
+                        CurrentTopology.of(stored),
+                        !registered.isEmpty(),
+                        external)))
         .call(() -> callEach(external.listValidations(), namespace, (_, _) -> {}));
   }
 
@@ -103,10 +102,9 @@ class ExtendedPlanning {
     return threads
         .run(namespace, planner)
         .onFailure(ExternalPatches.Unanswered.class)
-        .recoverWithUni(
-            () ->
-                callEach(external.takeCalls(), namespace, external::accept)
-                    .chain(() -> planUntilAnswered(namespace, external, planner)));
+        .recoverWithUni(() ->
+            callEach(external.takeCalls(), namespace, external::accept)
+                .chain(() -> planUntilAnswered(namespace, external, planner)));
   }
 
   /** No event tells that an extension is repaired, so each of its failures is tried again. */
@@ -115,25 +113,22 @@ class ExtendedPlanning {
     Uni<Void> all = Uni.createFrom().voidItem();
     for (Call call : calls) {
       all =
-          all.call(
-              () ->
-                  findExtension(call.handler(), namespace)
-                      .chain(
-                          extension ->
-                              client.call(extension, call.handler(), call.hook(), call.request()))
-                      .invoke(answer -> accept.accept(call, answer))
-                      .onFailure(ExtensionFailure.class)
-                      .transform(
-                          failure ->
-                              OperationFailure.transientProblem(
-                                  "ExtensionFailed",
-                                  "%s, %s: the extension %s failed: %s"
-                                      .formatted(
-                                          call.describeCause(),
-                                          call.hook(),
-                                          call.handler(),
-                                          failure.getMessage()),
-                                  null)));
+          all.call(() ->
+              findExtension(call.handler(), namespace)
+                  .chain(extension ->
+                      client.call(extension, call.handler(), call.hook(), call.request()))
+                  .invoke(answer -> accept.accept(call, answer))
+                  .onFailure(ExtensionFailure.class)
+                  .transform(failure ->
+                      OperationFailure.transientProblem(
+                          "ExtensionFailed",
+                          "%s, %s: the extension %s failed: %s"
+                              .formatted(
+                                  call.describeCause(),
+                                  call.hook(),
+                                  call.handler(),
+                                  failure.getMessage()),
+                          null)));
     }
     return all;
   }
@@ -153,14 +148,12 @@ class ExtendedPlanning {
     }
     return services
         .find(Kinds.of(Namespace.class), Groups.V1, "", namespace)
-        .map(
-            found ->
-                found
-                    .map(tree -> Mapper.fromTree(tree, Namespace.class).getMetadata().getLabels())
-                    .filter(labels -> ExtensionRegistry.selects(selector, namespace, labels))
-                    .orElseThrow(
-                        () ->
-                            new ExtensionFailure(
-                                "spec.namespaceSelector of the handler's ExtensionConfig does not select the Cluster's namespace")));
+        .map(found ->
+            found
+                .map(tree -> Mapper.fromTree(tree, Namespace.class).getMetadata().getLabels())
+                .filter(labels -> ExtensionRegistry.selects(selector, namespace, labels))
+                .orElseThrow(() ->
+                    new ExtensionFailure(
+                        "spec.namespaceSelector of the handler's ExtensionConfig does not select the Cluster's namespace")));
   }
 }

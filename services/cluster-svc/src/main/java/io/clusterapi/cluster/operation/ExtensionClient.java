@@ -53,25 +53,22 @@ class ExtensionClient {
   Uni<List<ExtensionConfig>> list() {
     return store
         .list(new ResourceQuery(KIND, Optional.empty(), 0, Optional.empty()))
-        .map(
-            page ->
-                page.items().stream()
-                    .map(stored -> Mapper.fromTree(stored.object(), ExtensionConfig.class))
-                    .toList());
+        .map(page ->
+            page.items().stream()
+                .map(stored -> Mapper.fromTree(stored.object(), ExtensionConfig.class))
+                .toList());
   }
 
   Uni<ExtensionConfig> read(String name) {
     return store
         .find(KIND, "", name)
-        .map(
-            found ->
-                Mapper.fromTree(
-                    found
-                        .orElseThrow(
-                            () ->
-                                new ExtensionFailure("ExtensionConfig " + name + " does not exist"))
-                        .object(),
-                    ExtensionConfig.class));
+        .map(found ->
+            Mapper.fromTree(
+                found
+                    .orElseThrow(
+                        () -> new ExtensionFailure("ExtensionConfig " + name + " does not exist"))
+                    .object(),
+                ExtensionConfig.class));
   }
 
   /** Asks for the handlers. Fails with {@link ExtensionFailure}. */
@@ -96,9 +93,8 @@ class ExtensionClient {
         Stream.ofNullable(extension.getStatus())
             .flatMap(status -> Stream.ofNullable(status.handlers))
             .flatMap(List::stream)
-            .filter(
-                handler ->
-                    handler.name.equals(name) && handler.requestHook.hook.equals(hook.name()))
+            .filter(handler ->
+                handler.name.equals(name) && handler.requestHook.hook.equals(hook.name()))
             .findFirst();
     if (found.isEmpty()) {
       return Uni.createFrom()
@@ -136,16 +132,15 @@ class ExtensionClient {
     JsonNode config = Mapper.valueToTree(extension.getSpec().clientConfig);
     URI url = URI.create(WebhookCalls.address(config).replaceFirst("/+$", "") + path);
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                calls
-                    .post(
-                        url,
-                        addresses.find(config),
-                        config.path("caBundle").asText(""),
-                        seconds,
-                        Mapper.toBytes(request))
-                    .toCompletionStage())
+        .completionStage(() ->
+            calls
+                .post(
+                    url,
+                    addresses.find(config),
+                    config.path("caBundle").asText(""),
+                    seconds,
+                    Mapper.toBytes(request))
+                .toCompletionStage())
         .onFailure()
         .transform(ExtensionClient::describe)
         .map(ExtensionClient::parse);

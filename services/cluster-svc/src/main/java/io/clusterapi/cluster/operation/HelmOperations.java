@@ -93,10 +93,9 @@ class HelmOperations {
     @Override
     public Uni<OperationResult> run(OperationTry attempt) {
       return Uni.createFrom()
-          .item(
-              () ->
-                  work.apply(
-                      attempt.clusterKey(), StoredJson.read(attempt.intent().request(), request)))
+          .item(() ->
+              work.apply(
+                  attempt.clusterKey(), StoredJson.read(attempt.intent().request(), request)))
           .runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
           .map(result -> OperationResult.of(StoredJson.text(result)))
           .onFailure()

@@ -45,10 +45,9 @@ class MachineCheckCall implements InternalCall {
     MachineCheck check = Mapper.value(call, MachineCheck.class);
     String version =
         MachineGroup.of(check.group())
-            .orElseThrow(
-                () ->
-                    ApiFailure.badRequest(
-                        "group: expected an object that manages Machines, such as a MachineDeployment"))
+            .orElseThrow(() ->
+                ApiFailure.badRequest(
+                    "group: expected an object that manages Machines, such as a MachineDeployment"))
             .version();
     PreflightRequest request =
         new PreflightRequest(new UpgradeCheckSpec(), version, version, true, 0, Map.of());

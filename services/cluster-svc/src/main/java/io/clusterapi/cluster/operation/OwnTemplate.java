@@ -42,15 +42,13 @@ class OwnTemplate implements OperationHandler {
     Kind kind = CurrentTopology.kind(request.kind());
     return objects
         .find(kind, kind.storageVersion(), request.namespace(), request.name())
-        .call(
-            found ->
-                found
-                    .filter(template -> lacksOwner(template, request))
-                    .map(
-                        template ->
-                            objects.patchMetadata(
-                                kind, template, "ownerReferences", withClass(template, request)))
-                    .orElseGet(() -> Uni.createFrom().voidItem()))
+        .call(found ->
+            found
+                .filter(template -> lacksOwner(template, request))
+                .map(template ->
+                    objects.patchMetadata(
+                        kind, template, "ownerReferences", withClass(template, request)))
+                .orElseGet(() -> Uni.createFrom().voidItem()))
         .replaceWith(OperationResult.of(""))
         .onFailure(ServiceClient.Failure.class)
         .transform(ApplyTopology::classify);
@@ -76,10 +74,9 @@ class OwnTemplate implements OperationHandler {
             template
                 .at("/metadata/ownerReferences")
                 .valueStream()
-                .filter(
-                    owner ->
-                        !owner.path("kind").equals(reference.get("kind"))
-                            || !owner.path("name").equals(reference.get("name"))),
+                .filter(owner ->
+                    !owner.path("kind").equals(reference.get("kind"))
+                        || !owner.path("name").equals(reference.get("name"))),
             Stream.of(reference))
         .toList();
   }

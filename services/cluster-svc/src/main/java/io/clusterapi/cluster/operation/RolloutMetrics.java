@@ -40,23 +40,20 @@ class RolloutMetrics implements WatchRequestListener {
         requests.get(RolloutPolicyController.METRICS) instanceof RolloutPolicy policy
             ? measure(policy)
             : Map.of();
-    values.forEach(
-        (series, value) -> {
-          if (shown.put(series, new Shown(uid, value)) == null) {
-            Gauge.builder(
-                    series.name(), () -> shown.getOrDefault(series, new Shown(uid, 0)).value())
-                .description(series.description())
-                .tags(series.tags())
-                .register(registry);
-          }
-        });
-    shown.forEach(
-        (series, last) -> {
-          if (last.policyUid().equals(uid) && !values.containsKey(series)) {
-            registry.find(series.name()).tags(series.tags()).meters().forEach(registry::remove);
-            shown.remove(series);
-          }
-        });
+    values.forEach((series, value) -> {
+      if (shown.put(series, new Shown(uid, value)) == null) {
+        Gauge.builder(series.name(), () -> shown.getOrDefault(series, new Shown(uid, 0)).value())
+            .description(series.description())
+            .tags(series.tags())
+            .register(registry);
+      }
+    });
+    shown.forEach((series, last) -> {
+      if (last.policyUid().equals(uid) && !values.containsKey(series)) {
+        registry.find(series.name()).tags(series.tags()).meters().forEach(registry::remove);
+        shown.remove(series);
+      }
+    });
   }
 
   private static Map<Series, Integer> measure(RolloutPolicy policy) {

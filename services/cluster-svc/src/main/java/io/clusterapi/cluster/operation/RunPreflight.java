@@ -92,63 +92,53 @@ class RunPreflight implements OperationHandler {
         Mapper.value(ApplyResource.read(attempt.intent().request()), PreflightRequest.class);
     return topology
         .findOwn(Cluster.class, attempt.clusterKey().namespace(), request.spec().clusterName)
-        .map(
-            found ->
-                found.orElseThrow(
-                    () ->
-                        OperationFailure.terminal(
-                            "ClusterNotFound", "the Cluster no longer exists")))
-        .chain(
-            cluster ->
-                readGroups(cluster)
-                    .chain(
-                        groups ->
-                            planRoute(cluster, request, groups)
-                                .chain(route -> check(cluster, request, groups, route))))
+        .map(found ->
+            found.orElseThrow(
+                () -> OperationFailure.terminal("ClusterNotFound", "the Cluster no longer exists")))
+        .chain(cluster ->
+            readGroups(cluster)
+                .chain(groups ->
+                    planRoute(cluster, request, groups)
+                        .chain(route -> check(cluster, request, groups, route))))
         .map(outcome -> OperationResult.of(Mapper.valueToTree(outcome).toString()))
         // A run must end, so that the user learns what is missing.
         .onFailure(_ -> attempt.attempt() >= TRIES)
-        .transform(
-            failure ->
-                OperationFailure.terminal("NotChecked", String.valueOf(failure.getMessage())));
+        .transform(failure ->
+            OperationFailure.terminal("NotChecked", String.valueOf(failure.getMessage())));
   }
 
   private Uni<PreflightOutcome> check(
       Cluster cluster, PreflightRequest request, List<ObjectNode> groups, Route route) {
-    Optional<EtcdSafety> etcd =
-        EtcdSafety.of(cluster, groups).filter(_ -> request.initialized());
+    Optional<EtcdSafety> etcd = EtcdSafety.of(cluster, groups).filter(_ -> request.initialized());
     Uni<List<UpgradeFinding>> cloud =
         route
             .problem()
-            .map(
-                why ->
-                    Uni.createFrom()
-                        .item(
-                            CloudQuestion.unanswered(
-                                "Cluster " + request.spec().clusterName + ", spec.topology",
-                                "The topology cannot be computed from the ClusterClass: " + why,
-                                "Correct the Cluster's spec.topology or its ClusterClass, so that the topology can be computed")))
+            .map(why ->
+                Uni.createFrom()
+                    .item(
+                        CloudQuestion.unanswered(
+                            "Cluster " + request.spec().clusterName + ", spec.topology",
+                            "The topology cannot be computed from the ClusterClass: " + why,
+                            "Correct the Cluster's spec.topology or its ClusterClass, so that the topology can be computed")))
             .orElseGet(() -> new CloudPreflight(services, cluster, request).check(route.steps()));
     return checkEtcd(etcd, request)
-        .chain(
-            ofEtcd ->
-                Uni.combine()
-                    .all()
-                    .unis(
-                        cloud,
-                        checkOptions(cluster, route.steps().getLast()),
-                        checkWorkload(
-                            cluster,
-                            request,
-                            route.steps(),
-                            etcd.filter(EtcdSafety::isRolling).isPresent()))
-                    .with(
-                        (ofCloud, options, workload) ->
-                            PreflightOutcome.of(
-                                Stream.of(ofEtcd, ofCloud, options, workload.findings())
-                                    .flatMap(List::stream)
-                                    .toList(),
-                                workload.counts())));
+        .chain(ofEtcd ->
+            Uni.combine()
+                .all()
+                .unis(
+                    cloud,
+                    checkOptions(cluster, route.steps().getLast()),
+                    checkWorkload(
+                        cluster,
+                        request,
+                        route.steps(),
+                        etcd.filter(EtcdSafety::isRolling).isPresent()))
+                .with((ofCloud, options, workload) ->
+                    PreflightOutcome.of(
+                        Stream.of(ofEtcd, ofCloud, options, workload.findings())
+                            .flatMap(List::stream)
+                            .toList(),
+                        workload.counts())));
   }
 
   private Uni<List<UpgradeFinding>> checkOptions(Cluster cluster, UpgradeStep last) {
@@ -156,13 +146,10 @@ class RunPreflight implements OperationHandler {
             last.groups(),
             group ->
                 findKubeadmConfig(cluster, last, group)
-                    .map(
-                        found ->
-                            found
-                                .map(
-                                    config ->
-                                        KubeadmOptions.judge(config, group.machines().version()))
-                                .orElse(List.of())))
+                    .map(found ->
+                        found
+                            .map(config -> KubeadmOptions.judge(config, group.machines().version()))
+                            .orElse(List.of())))
         .map(lists -> lists.stream().flatMap(List::stream).toList());
   }
 
@@ -200,21 +187,18 @@ class RunPreflight implements OperationHandler {
     return Uni.join()
         .all(reads)
         .andFailFast()
-        .map(
-            lists ->
-                lists.stream()
-                    .flatMap(List::stream)
-                    .filter(group -> !group.path("metadata").has("deletionTimestamp"))
-                    .toList());
+        .map(lists ->
+            lists.stream()
+                .flatMap(List::stream)
+                .filter(group -> !group.path("metadata").has("deletionTimestamp"))
+                .toList());
   }
 
   private Uni<Route> planRoute(Cluster cluster, PreflightRequest request, List<ObjectNode> groups) {
     List<UpgradeStep> plain =
         Stream.concat(request.via().stream(), Stream.of(request.target()))
-            .map(
-                version ->
-                    UpgradeStep.of(
-                        version, request.spec().version != null, groups, Optional.empty()))
+            .map(version ->
+                UpgradeStep.of(version, request.spec().version != null, groups, Optional.empty()))
             .toList();
     if (cluster.getSpec().topology == null || cluster.getSpec().controlPlaneRef == null) {
       return Uni.createFrom().item(new Route(plain, Optional.empty()));
@@ -237,10 +221,9 @@ class RunPreflight implements OperationHandler {
     end.before().stream()
         .filter(CurrentTopology::isControlPlane)
         .map(plane -> plane.at("/spec/version").asText())
-        .filter(
-            begun ->
-                Versions.minor(begun) > Versions.minor(request.running())
-                    && Versions.minor(begun) < Versions.minor(request.target()))
+        .filter(begun ->
+            Versions.minor(begun) > Versions.minor(request.running())
+                && Versions.minor(begun) < Versions.minor(request.target()))
         .forEach(versions::add);
     versions.addAll(request.via().isEmpty() ? plans.controlPlane() : request.via());
     versions.add(request.target());
@@ -253,10 +236,9 @@ class RunPreflight implements OperationHandler {
           return (last
                   ? Uni.createFrom().item(end)
                   : topology.planAt(cluster, version, request.via()))
-              .map(
-                  planned ->
-                      UpgradeStep.of(
-                          version, request.spec().version != null, groups, Optional.of(planned)))
+              .map(planned ->
+                  UpgradeStep.of(
+                      version, request.spec().version != null, groups, Optional.of(planned)))
               .map(step -> withWorkers ? step : step.withoutWorkers());
         });
   }
@@ -283,11 +265,10 @@ class RunPreflight implements OperationHandler {
             list(EtcdSnapshot.class, namespace, selectorOf(etcd.cluster())),
             list(EtcdSnapshotSchedule.class, namespace, ""),
             list(SnapshotStore.class, namespace, ""))
-        .with(
-            (snapshots, schedules, stores) ->
-                List.of(
-                    etcd.judgeHealth(),
-                    etcd.judgeSnapshots(snapshots, schedules, !stores.isEmpty(), Instant.now())));
+        .with((snapshots, schedules, stores) ->
+            List.of(
+                etcd.judgeHealth(),
+                etcd.judgeSnapshots(snapshots, schedules, !stores.isEmpty(), Instant.now())));
   }
 
   private Uni<PreflightOutcome> checkWorkload(
@@ -311,15 +292,14 @@ class RunPreflight implements OperationHandler {
                         quietPeriod,
                         Instant.now()))
         .onFailure(OperationFailure.class)
-        .recoverWithItem(
-            failure ->
-                unread(
-                    request,
-                    risk ->
-                        risk.unknown(
-                            "Secret " + name + "-kubeconfig",
-                            "Not checked: " + failure.getMessage(),
-                            "Correct the Secret")));
+        .recoverWithItem(failure ->
+            unread(
+                request,
+                risk ->
+                    risk.unknown(
+                        "Secret " + name + "-kubeconfig",
+                        "Not checked: " + failure.getMessage(),
+                        "Correct the Secret")));
   }
 
   private static PreflightOutcome unread(

@@ -42,14 +42,13 @@ public class TopologyThreads {
    */
   public <T> Uni<T> run(String namespace, Supplier<T> work) {
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              Context caller = Vertx.currentContext();
-              Uni<T> result = Uni.createFrom().completionStage(enqueue(namespace, work));
-              return caller == null
-                  ? result
-                  : result.emitOn(task -> caller.runOnContext(_ -> task.run()));
-            });
+        .deferred(() -> {
+          Context caller = Vertx.currentContext();
+          Uni<T> result = Uni.createFrom().completionStage(enqueue(namespace, work));
+          return caller == null
+              ? result
+              : result.emitOn(task -> caller.runOnContext(_ -> task.run()));
+        });
   }
 
   private <T> CompletableFuture<T> enqueue(String namespace, Supplier<T> work) {

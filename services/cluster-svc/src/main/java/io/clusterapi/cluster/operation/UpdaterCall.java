@@ -50,11 +50,10 @@ class UpdaterCall implements InternalCall {
     String namespace = call.path("namespace").asText();
     return services
         .find(Kinds.of(Namespace.class), Groups.V1, "", namespace)
-        .map(
-            found ->
-                found
-                    .map(tree -> Mapper.fromTree(tree, Namespace.class).getMetadata().getLabels())
-                    .orElse(Map.of()))
+        .map(found ->
+            found
+                .map(tree -> Mapper.fromTree(tree, Namespace.class).getMetadata().getLabels())
+                .orElse(Map.of()))
         .chain(labels -> client.list().map(all -> findHandlers(all, hook, namespace, labels)))
         .chain(handlers -> callTheOnly(handlers, hook, request))
         .onFailure(ServiceClient.Failure.class)
@@ -64,11 +63,10 @@ class UpdaterCall implements InternalCall {
   private static List<String> findHandlers(
       List<ExtensionConfig> all, Hook hook, String namespace, Map<String, String> labels) {
     return all.stream()
-        .filter(
-            extension ->
-                LabelSelectors.isEmpty(extension.getSpec().namespaceSelector)
-                    || ExtensionRegistry.selects(
-                        extension.getSpec().namespaceSelector, namespace, labels))
+        .filter(extension ->
+            LabelSelectors.isEmpty(extension.getSpec().namespaceSelector)
+                || ExtensionRegistry.selects(
+                    extension.getSpec().namespaceSelector, namespace, labels))
         .flatMap(extension -> ExtensionRegistry.findHandlers(extension, hook::equals).stream())
         .sorted()
         .toList();
@@ -90,15 +88,13 @@ class UpdaterCall implements InternalCall {
     return client
         .read(ExtensionRegistry.extensionOf(handler))
         .chain(extension -> client.call(extension, handler, hook, request))
-        .map(
-            answer ->
-                ((ObjectNode) answer)
-                    .put("message", Answers.shorten(answer.path("message").asText(""))))
+        .map(answer ->
+            ((ObjectNode) answer)
+                .put("message", Answers.shorten(answer.path("message").asText(""))))
         .map(answer -> request.objectNode().<ObjectNode>set("answer", answer))
         .onFailure(ExtensionFailure.class)
-        .recoverWithItem(
-            failure ->
-                problem("the extension %s failed: %s".formatted(handler, failure.getMessage())));
+        .recoverWithItem(failure ->
+            problem("the extension %s failed: %s".formatted(handler, failure.getMessage())));
   }
 
   private static ObjectNode problem(String message) {

@@ -48,15 +48,14 @@ class WorkloadAccess {
     return secrets
         .secret(namespace, cluster + "-kubeconfig")
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .map(
-            secret -> {
-              try (WorkloadConnection connection =
-                  clients.connect(namespace + "/" + cluster, kubeconfigOf(secret))) {
-                return work.apply(connection);
-              } catch (WorkloadException e) {
-                throw OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e);
-              }
-            });
+        .map(secret -> {
+          try (WorkloadConnection connection =
+              clients.connect(namespace + "/" + cluster, kubeconfigOf(secret))) {
+            return work.apply(connection);
+          } catch (WorkloadException e) {
+            throw OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e);
+          }
+        });
   }
 
   WorkloadConnection connect(ClusterKey cluster, String kubeconfig) {
@@ -68,10 +67,9 @@ class WorkloadAccess {
         .map(Secret::getData)
         .map(data -> data.get("value"))
         .map(value -> new String(Base64.getDecoder().decode(value), UTF_8))
-        .orElseThrow(
-            () ->
-                OperationFailure.transientProblem(
-                    "KubeconfigMissing", "the cluster's kubeconfig Secret does not exist", null));
+        .orElseThrow(() ->
+            OperationFailure.transientProblem(
+                "KubeconfigMissing", "the cluster's kubeconfig Secret does not exist", null));
   }
 
   @PreDestroy

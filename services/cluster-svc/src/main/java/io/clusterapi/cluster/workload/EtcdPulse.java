@@ -86,12 +86,11 @@ final class EtcdPulse {
     // An exception counts as a failed read. Otherwise no further read would follow.
     CompletableFuture.completedStage(present)
         .thenCompose(Supplier::get)
-        .whenComplete(
-            (time, failure) -> {
-              if (take(time, failure)) {
-                onChange.run();
-              }
-            });
+        .whenComplete((time, failure) -> {
+          if (take(time, failure)) {
+            onChange.run();
+          }
+        });
   }
 
   /** Returns whether a doubt has begun or ended. Only a change counts, since clocks may differ. */

@@ -132,13 +132,12 @@ final class Link {
         lastSuccess = clock.instant();
       }
     }
-    runGuarded(
-        () ->
-            secrets
-                .secret(clusterKey.namespace(), secretName)
-                .emitOn(workers)
-                .subscribe()
-                .with(secret -> runGuarded(() -> connect(secret)), this::onSecretUnavailable));
+    runGuarded(() ->
+        secrets
+            .secret(clusterKey.namespace(), secretName)
+            .emitOn(workers)
+            .subscribe()
+            .with(secret -> runGuarded(() -> connect(secret)), this::onSecretUnavailable));
   }
 
   /**
@@ -238,14 +237,13 @@ final class Link {
   private void probeUntilConnected(WorkloadConnection attempt) {
     attempt
         .probe()
-        .whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                workers.execute(() -> runGuarded(() -> onConnected(attempt)));
-              } else {
-                onConnectFailed(attempt, WorkloadException.of("probe " + clusterKey, failure));
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure == null) {
+            workers.execute(() -> runGuarded(() -> onConnected(attempt)));
+          } else {
+            onConnectFailed(attempt, WorkloadException.of("probe " + clusterKey, failure));
+          }
+        });
   }
 
   private synchronized void onConnectFailed(WorkloadConnection attempt, WorkloadException failure) {

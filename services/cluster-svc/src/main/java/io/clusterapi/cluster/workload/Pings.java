@@ -61,11 +61,10 @@ final class Pings {
   private void send() {
     schedule();
     ping.get()
-        .thenAccept(
-            reconnected -> {
-              if (reconnected) {
-                onReconnect.run();
-              }
-            });
+        .thenAccept(reconnected -> {
+          if (reconnected) {
+            onReconnect.run();
+          }
+        });
   }
 }

@@ -92,14 +92,13 @@ final class Probes {
     }
     long sentAt = nanos.getAsLong();
     startProbe()
-        .whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                recordSuccess(sentAt);
-              } else {
-                recordFailure(failure, sentAt);
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure == null) {
+            recordSuccess(sentAt);
+          } else {
+            recordFailure(failure, sentAt);
+          }
+        });
   }
 
   // An exception counts as a failed probe. Otherwise no further probe would be scheduled.

@@ -78,14 +78,13 @@ final class UnconfirmedNodes {
     hasNews = false;
     List<NodeObservation> nodes = new ArrayList<>();
     List<String> gone = new ArrayList<>();
-    changes.forEach(
-        (name, change) -> {
-          if (change.node() == null) {
-            gone.add(name);
-          } else {
-            nodes.add(change.node());
-          }
-        });
+    changes.forEach((name, change) -> {
+      if (change.node() == null) {
+        gone.add(name);
+      } else {
+        nodes.add(change.node());
+      }
+    });
     return Optional.of(new NodesObservation(new Mark(listing, event), complete, nodes, gone));
   }
 

@@ -73,8 +73,7 @@ class ChartGuardsTest {
     assertThat(values.redact("bad sesame and c2VzYW1l")).isEqualTo("bad [hidden] and [hidden]");
     ObjectNode chart = Mapper.json().createObjectNode();
     chart.withArray("/spec/valuesFrom").addObject().put("secretName", "values");
-    assertThat(
-            new ChartInputs((_, _) -> Optional.of(chart), "demo").quote("bad sesam", values))
+    assertThat(new ChartInputs((_, _) -> Optional.of(chart), "demo").quote("bad sesam", values))
         .doesNotContain("sesam")
         .contains("helm history");
     assertThatThrownBy(() -> values.add("Secret c", "a: [sesame"))
@@ -107,8 +106,7 @@ class ChartGuardsTest {
                 new ClusterKey("a", "1"),
                 Set.of(),
                 _ -> {
-                  assertThatThrownBy(
-                          () -> turns.run(new ClusterKey("a", "2"), Set.of(), _ -> ""))
+                  assertThatThrownBy(() -> turns.run(new ClusterKey("a", "2"), Set.of(), _ -> ""))
                       .hasMessageContaining("free Helm process");
                   return turns.run(new ClusterKey("b", "1"), Set.of(), _ -> "ran");
                 }))

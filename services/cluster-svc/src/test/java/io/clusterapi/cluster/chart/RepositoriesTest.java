@@ -75,10 +75,9 @@ class RepositoriesTest {
     }
     assertThatThrownBy(() -> repositories.fetch(source("oci", null), "1.9.0"))
         .hasMessageContaining("spec.credentials");
-    assertThatThrownBy(
-            () ->
-                repositories.resolve(
-                    new ChartSource(server.url("https"), "demo", null, null, false), "*"))
+    assertThatThrownBy(() ->
+            repositories.resolve(
+                new ChartSource(server.url("https"), "demo", null, null, false), "*"))
         .hasMessageContaining("spec.tlsConfig");
     assertThat(
             repositories.fetch(

@@ -148,13 +148,12 @@ class ExtensionClientTest {
                     .setTrustOptions(
                         new PemTrustOptions()
                             .addCertValue(Buffer.buffer(AUTHORITY.certificatePem()))))
-            .requestHandler(
-                request ->
-                    request
-                        .response()
-                        .end(
-                            "{\"status\": \"Success\", \"message\": \"%s\"}"
-                                .formatted(request.authority().host())))
+            .requestHandler(request ->
+                request
+                    .response()
+                    .end(
+                        "{\"status\": \"Success\", \"message\": \"%s\"}"
+                            .formatted(request.authority().host())))
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()

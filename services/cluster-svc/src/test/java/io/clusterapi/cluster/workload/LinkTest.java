@@ -189,10 +189,9 @@ class LinkTest {
 
     await()
         .atMost(SOON)
-        .until(
-            () ->
-                told.contains(
-                    new LinkObservation(false, "its owner does not answer", NOW, true, false)));
+        .until(() ->
+            told.contains(
+                new LinkObservation(false, "its owner does not answer", NOW, true, false)));
   }
 
   @Test
@@ -225,12 +224,11 @@ class LinkTest {
     link.open();
     await().atMost(SOON).until(() -> !told.isEmpty());
     assertThat((LinkObservation) told.getFirst())
-        .satisfies(
-            observation -> {
-              assertThat(observation.connected()).isFalse();
-              assertThat(observation.lastProbeSuccess()).isEqualTo(NOW);
-              assertThat(observation.message()).contains("cannot reach the API server");
-            });
+        .satisfies(observation -> {
+          assertThat(observation.connected()).isFalse();
+          assertThat(observation.lastProbeSuccess()).isEqualTo(NOW);
+          assertThat(observation.message()).contains("cannot reach the API server");
+        });
   }
 
   @Test
@@ -300,10 +298,9 @@ class LinkTest {
   private ThreadInfo waitsForTheLink() {
     return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(true, false))
         .filter(thread -> thread.getThreadState() == Thread.State.BLOCKED)
-        .filter(
-            thread ->
-                thread.getLockInfo() != null
-                    && thread.getLockInfo().getIdentityHashCode() == System.identityHashCode(link))
+        .filter(thread ->
+            thread.getLockInfo() != null
+                && thread.getLockInfo().getIdentityHashCode() == System.identityHashCode(link))
         .findFirst()
         .orElse(null);
   }

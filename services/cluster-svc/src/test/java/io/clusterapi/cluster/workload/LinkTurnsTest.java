@@ -16,11 +16,10 @@ class LinkTurnsTest {
   private final List<String> opened = new ArrayList<>();
   private Duration now = Duration.ZERO;
   private final LinkTurns turns =
-      new LinkTurns(
-          (delay, action) -> {
-            timers.add(new Timer(now.plus(delay), action));
-            return () -> {};
-          });
+      new LinkTurns((delay, action) -> {
+        timers.add(new Timer(now.plus(delay), action));
+        return () -> {};
+      });
 
   @Test
   void tenThousandLinksOpenAtTheRateOfAHundredAndBeforeTheAlertFires() {

@@ -189,14 +189,13 @@ class ProbesTest {
 
   @Test
   void an_interval_that_grows_shorter_with_trust_is_refused() {
-    assertThatThrownBy(
-            () ->
-                new ProbePace(
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(5),
-                    Duration.ofMinutes(1),
-                    5,
-                    Duration.ZERO))
+    assertThatThrownBy(() ->
+            new ProbePace(
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(5),
+                Duration.ofMinutes(1),
+                5,
+                Duration.ZERO))
         .hasMessageContaining("capi.workload.probe-interval-steady")
         .hasMessageContaining("PT5S");
   }

@@ -36,12 +36,11 @@ class BackupScheduler implements InternalCall {
   private final Clock clock;
   private final MeterRegistry metrics;
   private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            Thread created = new Thread(work, "plane-backup");
-            created.setDaemon(true);
-            return created;
-          });
+      Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread created = new Thread(work, "plane-backup");
+        created.setDaemon(true);
+        return created;
+      });
   private boolean leads;
 
   BackupScheduler(
@@ -56,15 +55,14 @@ class BackupScheduler implements InternalCall {
     long heapBytes = Runtime.getRuntime().maxMemory() / 5;
     this.job =
         BackupSettings.read(config)
-            .map(
-                settings ->
-                    new BackupJob(
-                        settings,
-                        new BackupDestination(settings, vertx),
-                        plane,
-                        new StoredKeys(store, commits),
-                        clock,
-                        heapBytes));
+            .map(settings ->
+                new BackupJob(
+                    settings,
+                    new BackupDestination(settings, vertx),
+                    plane,
+                    new StoredKeys(store, commits),
+                    clock,
+                    heapBytes));
     this.leadership = leadership;
     this.clock = clock;
     this.metrics = metrics;

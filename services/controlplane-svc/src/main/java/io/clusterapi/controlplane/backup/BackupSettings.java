@@ -171,10 +171,8 @@ record BackupSettings(
     return Durations.parse(text.matches("\\d+") ? text + "s" : text.toLowerCase(Locale.ROOT))
         .map(Duration::ofSeconds)
         .filter(every -> every.toMinutes() >= 1 && every.compareTo(Duration.ofDays(31)) <= 0)
-        .orElseThrow(
-            () ->
-                invalid(
-                    EVERY.key(), text, "a duration from one minute to 31 days, such as 30M or 6H"));
+        .orElseThrow(() ->
+            invalid(EVERY.key(), text, "a duration from one minute to 31 days, such as 30M or 6H"));
   }
 
   private static int parseCount(String text) {

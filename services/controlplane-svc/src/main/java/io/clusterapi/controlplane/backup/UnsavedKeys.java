@@ -53,16 +53,13 @@ final class UnsavedKeys {
     findTime(object)
         .map(at -> new Change(clusterOf(object), object.revision(), at))
         .filter(change -> !change.isIn(saved))
-        .ifPresent(
-            change ->
-                byUid.merge(
-                    object.uid(),
-                    change,
-                    // A later revision with the same time only repeats the change.
-                    (known, next) ->
-                        known.revision() > next.revision() || isRepeated(known, next)
-                            ? known
-                            : next));
+        .ifPresent(change ->
+            byUid.merge(
+                object.uid(),
+                change,
+                // A later revision with the same time only repeats the change.
+                (known, next) ->
+                    known.revision() > next.revision() || isRepeated(known, next) ? known : next));
   }
 
   synchronized void forget(StoredResource deleted) {

@@ -34,9 +34,8 @@ record AuthorityBundle(String directory, Credentials authority) {
         .certificates()
         .get(CertificatePurpose.CLUSTER_CA)
         .filter(Credentials::isBundle)
-        .map(
-            found ->
-                new AuthorityBundle(PkiFiles.directory(input.spec().clusterConfiguration), found));
+        .map(found ->
+            new AuthorityBundle(PkiFiles.directory(input.spec().clusterConfiguration), found));
   }
 
   BootstrapFile signerFile() {

@@ -78,11 +78,10 @@ public final class BootstrapData {
         new ArrayList<>(PkiFiles.of(input.spec().clusterConfiguration, input.certificates()));
     files.addAll(userFiles(input));
     AuthorityBundle.of(input)
-        .ifPresent(
-            bundle -> {
-              files.add(bundle.signerFile());
-              bundle.adaptInit(cluster);
-            });
+        .ifPresent(bundle -> {
+          files.add(bundle.signerFile());
+          bundle.adaptInit(cluster);
+        });
     if (restore.isPresent()) {
       files.add(restore.get().file());
       RestoreScript.adapt(init, cluster);
@@ -217,15 +216,14 @@ public final class BootstrapData {
           input
               .secrets()
               .apply(source.name, source.key)
-              .orElseThrow(
-                  () ->
-                      new BootstrapException(
-                          field
-                              + ": Secret "
-                              + source.name
-                              + " with key "
-                              + source.key
-                              + " does not exist; create the Secret in the namespace of the KubeadmConfig"));
+              .orElseThrow(() ->
+                  new BootstrapException(
+                      field
+                          + ": Secret "
+                          + source.name
+                          + " with key "
+                          + source.key
+                          + " does not exist; create the Secret in the namespace of the KubeadmConfig"));
       resolved.add(withPassword(user, password));
     }
     return resolved;

@@ -86,12 +86,11 @@ final class Jinja {
     for (Pattern tag : tags) {
       result =
           tag.matcher(result)
-              .replaceAll(
-                  match ->
-                      Matcher.quoteReplacement(
-                          tag == STATEMENT || REFERENCE.matcher(match.group(1)).find()
-                              ? singleQuoted(match.group())
-                              : match.group()));
+              .replaceAll(match ->
+                  Matcher.quoteReplacement(
+                      tag == STATEMENT || REFERENCE.matcher(match.group(1)).find()
+                          ? singleQuoted(match.group())
+                          : match.group()));
     }
     return result;
   }

@@ -95,10 +95,9 @@ public final class KubeadmNodeConfiguration {
     }
     boolean present =
         taints.stream()
-            .anyMatch(
-                t ->
-                    UNINITIALIZED.getKey().equals(t.getKey())
-                        && UNINITIALIZED.getEffect().equals(t.getEffect()));
+            .anyMatch(t ->
+                UNINITIALIZED.getKey().equals(t.getKey())
+                    && UNINITIALIZED.getEffect().equals(t.getEffect()));
     if (!present) {
       taints.add(UNINITIALIZED);
     }

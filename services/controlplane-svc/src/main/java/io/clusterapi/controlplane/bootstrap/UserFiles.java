@@ -62,15 +62,14 @@ final class UserFiles {
     SecretFileSource source = file.contentFrom.secret;
     return secrets
         .apply(source)
-        .orElseThrow(
-            () ->
-                new BootstrapException(
-                    field
-                        + ".contentFrom.secret: Secret "
-                        + source.name
-                        + " with key "
-                        + source.key
-                        + " does not exist; create the Secret in the namespace of the KubeadmConfig"));
+        .orElseThrow(() ->
+            new BootstrapException(
+                field
+                    + ".contentFrom.secret: Secret "
+                    + source.name
+                    + " with key "
+                    + source.key
+                    + " does not exist; create the Secret in the namespace of the KubeadmConfig"));
   }
 
   /** Go would write a placeholder for an absent value. No such file reaches a machine. */

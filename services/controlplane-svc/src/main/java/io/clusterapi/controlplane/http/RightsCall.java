@@ -56,14 +56,12 @@ class RightsCall implements InternalCall {
   public Uni<ObjectNode> answer(JsonNode request) {
     return pool.preparedQuery(STAMP)
         .execute(Tuple.tuple().addArrayOfString(KINDS))
-        .map(
-            rows ->
-                Mapper.json().createObjectNode().put("stamp", rows.iterator().next().getString(0)))
-        .chain(
-            answer ->
-                answer.get("stamp").equals(request.get("stamp"))
-                    ? Uni.createFrom().item(answer)
-                    : addRows(answer, request.path("after").asLong()));
+        .map(rows ->
+            Mapper.json().createObjectNode().put("stamp", rows.iterator().next().getString(0)))
+        .chain(answer ->
+            answer.get("stamp").equals(request.get("stamp"))
+                ? Uni.createFrom().item(answer)
+                : addRows(answer, request.path("after").asLong()));
   }
 
   private Uni<ObjectNode> addRows(ObjectNode answer, long after) {
@@ -71,19 +69,17 @@ class RightsCall implements InternalCall {
     ObjectNode objects = answer.putObject("objects");
     return pool.preparedQuery(ROWS)
         .execute(Tuple.tuple().addArrayOfString(KINDS).addLong(after))
-        .map(
-            rows -> {
-              // A write may have come since the first statement.
-              answer.put(
-                  "stamp", rows.size() == 0 ? "0" : rows.iterator().next().getString("stamp"));
-              for (Row row : rows) {
-                revisions.put(row.getString("uid"), row.getLong("revision"));
-                if (row.getString("object") != null) {
-                  objects.set(row.getString("uid"), readObject(row));
-                }
-              }
-              return answer;
-            });
+        .map(rows -> {
+          // A write may have come since the first statement.
+          answer.put("stamp", rows.size() == 0 ? "0" : rows.iterator().next().getString("stamp"));
+          for (Row row : rows) {
+            revisions.put(row.getString("uid"), row.getLong("revision"));
+            if (row.getString("object") != null) {
+              objects.set(row.getString("uid"), readObject(row));
+            }
+          }
+          return answer;
+        });
   }
 
   private static ObjectNode readObject(Row row) {

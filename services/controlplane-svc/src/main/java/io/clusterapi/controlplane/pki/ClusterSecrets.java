@@ -127,9 +127,8 @@ public final class ClusterSecrets {
 
   static Secret secret(Scope scope, String name, Map<String, String> content) {
     Map<String, String> data = new LinkedHashMap<>();
-    content.forEach(
-        (k, v) ->
-            data.put(k, Base64.getEncoder().encodeToString(v.getBytes(StandardCharsets.UTF_8))));
+    content.forEach((k, v) ->
+        data.put(k, Base64.getEncoder().encodeToString(v.getBytes(StandardCharsets.UTF_8))));
     return new SecretBuilder()
         .withNewMetadata()
         .withNamespace(scope.namespace())

@@ -118,16 +118,15 @@ public record RotationKeys(Map<CertificatePurpose, Pair> byPurpose) {
   /** The Secret to keep in a phase. The last phase needs no old key, so it has none. */
   public Secret toSecret(ClusterSecrets.Scope scope, Mix mix) {
     Map<String, String> data = new TreeMap<>();
-    byPurpose.forEach(
-        (purpose, pair) -> {
-          data.put(purpose.suffix() + ".old.crt", pair.old().certificate());
-          if (mix != Mix.NEW) {
-            data.put(purpose.suffix() + ".old.key", pair.old().key());
-          }
-          data.put(purpose.suffix() + ".new.crt", pair.next().certificate());
-          data.put(purpose.suffix() + ".new.key", pair.next().key());
-          data.put(purpose.suffix() + ".supplied", Boolean.toString(pair.supplied()));
-        });
+    byPurpose.forEach((purpose, pair) -> {
+      data.put(purpose.suffix() + ".old.crt", pair.old().certificate());
+      if (mix != Mix.NEW) {
+        data.put(purpose.suffix() + ".old.key", pair.old().key());
+      }
+      data.put(purpose.suffix() + ".new.crt", pair.next().certificate());
+      data.put(purpose.suffix() + ".new.key", pair.next().key());
+      data.put(purpose.suffix() + ".supplied", Boolean.toString(pair.supplied()));
+    });
     return ClusterSecrets.secret(scope, secretName(scope.owner().getUid()), data);
   }
 

@@ -139,12 +139,11 @@ public final class S3Connection implements AutoCloseable {
         .onFailure(answer::completeExceptionally)
         .onSuccess(answer::complete);
     request.end(body);
-    answer.whenComplete(
-        (_, failure) -> {
-          if (failure != null) {
-            request.reset();
-          }
-        });
+    answer.whenComplete((_, failure) -> {
+      if (failure != null) {
+        request.reset();
+      }
+    });
   }
 
   /** The failure's own message may hold bytes that the server sent. */

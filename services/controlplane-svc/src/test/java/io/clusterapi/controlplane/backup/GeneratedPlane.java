@@ -77,10 +77,9 @@ final class GeneratedPlane implements BackupJob.Plane, RemoteBackups.Transport {
           case "readat" ->
               ((List<?>) arguments.get("entries"))
                   .stream()
-                      .map(
-                          entry ->
-                              new MoveItem(
-                                  (MoveEntry) entry, TextNode.valueOf("x".repeat(1_000)), null))
+                      .map(entry ->
+                          new MoveItem(
+                              (MoveEntry) entry, TextNode.valueOf("x".repeat(1_000)), null))
                       .toList();
           default -> List.of();
         };
@@ -89,19 +88,18 @@ final class GeneratedPlane implements BackupJob.Plane, RemoteBackups.Transport {
 
   private static Stream<MoveEntry> entries(String cluster) {
     return IntStream.range(0, ENTRIES_PER_CLUSTER)
-        .mapToObj(
-            i ->
-                new MoveEntry(
-                    Owner.CLUSTER,
-                    MoveEntry.Type.OBJECT,
-                    "",
-                    i == 0 ? "Cluster" : i < 10 ? "Secret" : "Machine",
-                    "fleet",
-                    cluster,
-                    cluster + "-" + i,
-                    UUID.randomUUID().toString(),
-                    1_000,
-                    false,
-                    false));
+        .mapToObj(i ->
+            new MoveEntry(
+                Owner.CLUSTER,
+                MoveEntry.Type.OBJECT,
+                "",
+                i == 0 ? "Cluster" : i < 10 ? "Secret" : "Machine",
+                "fleet",
+                cluster,
+                cluster + "-" + i,
+                UUID.randomUUID().toString(),
+                1_000,
+                false,
+                false));
   }
 }

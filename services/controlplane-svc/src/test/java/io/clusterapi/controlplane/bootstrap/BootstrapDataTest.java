@@ -293,9 +293,8 @@ class BootstrapDataTest {
   }
 
   private static void refused(String yaml, String message) {
-    assertThatThrownBy(
-            () ->
-                BootstrapData.joinWorker(Specs.input(Specs.spec(yaml), "v1.31.2"), Specs.DISCOVERY))
+    assertThatThrownBy(() ->
+            BootstrapData.joinWorker(Specs.input(Specs.spec(yaml), "v1.31.2"), Specs.DISCOVERY))
         .isInstanceOf(BootstrapException.class)
         .hasMessageStartingWith(message);
   }

@@ -110,7 +110,9 @@ class IgnitionConfigTest {
     assertThat(kubeadm.getFirst().path("contents").asText())
         .as("/etc may be mounted noexec")
         .contains("ExecStart=/bin/bash /etc/kubeadm.sh");
-    assertThat(kubeadm.getFirst().fieldNames()).toIterable().contains("enabled", "contents", "dropins");
+    assertThat(kubeadm.getFirst().fieldNames())
+        .toIterable()
+        .contains("enabled", "contents", "dropins");
     assertThat(config.at("/passwd/users/0/sshAuthorizedKeys"))
         .isEqualTo(Specs.tree("[key-1, key-2]"));
     assertThat(config.at("/storage/disks/0/partitions"))

@@ -197,13 +197,9 @@ class KubeadmConfigurationTest {
     assertThatThrownBy(
             () -> KubeadmNodeConfiguration.joinWorker(null, nowhere, Specs.DISCOVERY, "v1.31.2"))
         .hasMessageStartingWith("joinConfiguration.discovery.bootstrapToken.apiServerEndpoint");
-    assertThatThrownBy(
-            () ->
-                KubeadmNodeConfiguration.joinWorker(
-                    null,
-                    Specs.CLUSTER,
-                    new Discovery("", Specs.DISCOVERY.caCertHashes()),
-                    "v1.31.2"))
+    assertThatThrownBy(() ->
+            KubeadmNodeConfiguration.joinWorker(
+                null, Specs.CLUSTER, new Discovery("", Specs.DISCOVERY.caCertHashes()), "v1.31.2"))
         .hasMessageStartingWith("joinConfiguration.discovery.bootstrapToken.token");
   }
 

@@ -18,17 +18,17 @@ class UserFilesTest {
       quoteCharacter = '~',
       textBlock =
           """
-    a {{- /* why */ -}} b => ab
-    {{ with .controlPlane }}{{ slice .version 1 5 }}{{ end }} => 1.35
-    {{ if ge .controlPlane.version "v1.36" }}new{{ else }}old{{ end }} => old
-    {{ range $k, $v := .controlPlane }}{{ printf "%s=%q" $k $v }}{{ end }} => version="v1.35.3"
-    {{ define "v" }}{{ len . }}{{ end }}{{ template "v" .controlPlane.version }} => 7
-    {{ "{{ ds.meta_data.hostname }}" }} => {{ ds.meta_data.hostname }}
-    {{ or .absent "none" }} => none
-    {{ html `<a b="c">&'` 1 2 }} => &lt;a b=&#34;c&#34;&gt;&amp;&#39;1 2
-    {{ js "a='é'\\n" }} => a\\u003D\\'é\\'\\u000A
-    {{ urlquery "a b" "/" }} => a+b%2F
-    """)
+          a {{- /* why */ -}} b => ab
+          {{ with .controlPlane }}{{ slice .version 1 5 }}{{ end }} => 1.35
+          {{ if ge .controlPlane.version "v1.36" }}new{{ else }}old{{ end }} => old
+          {{ range $k, $v := .controlPlane }}{{ printf "%s=%q" $k $v }}{{ end }} => version="v1.35.3"
+          {{ define "v" }}{{ len . }}{{ end }}{{ template "v" .controlPlane.version }} => 7
+          {{ "{{ ds.meta_data.hostname }}" }} => {{ ds.meta_data.hostname }}
+          {{ or .absent "none" }} => none
+          {{ html `<a b="c">&'` 1 2 }} => &lt;a b=&#34;c&#34;&gt;&amp;&#39;1 2
+          {{ js "a='é'\\n" }} => a\\u003D\\'é\\'\\u000A
+          {{ urlquery "a b" "/" }} => a+b%2F
+          """)
   void aTemplateHasTheLanguageOfGo(String template, String result) {
     assertThat(render(template)).isEqualTo(result + "\n");
   }
@@ -38,10 +38,10 @@ class UserFilesTest {
       delimiter = '|',
       textBlock =
           """
-    {{ upper "a" }} | there is no function upper
-    {{ .controlplane.version }} | .controlplane.version has no value
-    {{ range 100000000 }}{{ end }} | 3 million units of work for the files of one Machine
-    """)
+          {{ upper "a" }} | there is no function upper
+          {{ .controlplane.version }} | .controlplane.version has no value
+          {{ range 100000000 }}{{ end }} | 3 million units of work for the files of one Machine
+          """)
   void aBadTemplateIsRefusedWithItsLine(String template, String problem) {
     assertThatThrownBy(() -> render("\n" + template))
         .isInstanceOf(BootstrapException.class)

@@ -187,10 +187,8 @@ final class FakeOperations {
     List<Secret> made = new ArrayList<>();
     FakeCluster.CERTIFICATES
         .byPurpose()
-        .forEach(
-            (purpose, credentials) ->
-                made.add(
-                    ClusterSecrets.certificate(FakeCluster.scope(request), purpose, credentials)));
+        .forEach((purpose, credentials) ->
+            made.add(ClusterSecrets.certificate(FakeCluster.scope(request), purpose, credentials)));
     return made;
   }
 

@@ -25,11 +25,10 @@ class LostRequestsTest {
     cluster.change(spec -> spec.version = "v1.35.4");
     askedAgainAndMoreSeldom(cluster, CreateMachine.class);
     assertThat(cluster.table.commands)
-        .allSatisfy(
-            command ->
-                assertThat(((CreateMachine) command).getVersion())
-                    .as("that of the configuration it starts with")
-                    .isEqualTo(version));
+        .allSatisfy(command ->
+            assertThat(((CreateMachine) command).getVersion())
+                .as("that of the configuration it starts with")
+                .isEqualTo(version));
     play(cluster, "plan", "operation", "command", "machine");
     neverAgain(cluster);
   }

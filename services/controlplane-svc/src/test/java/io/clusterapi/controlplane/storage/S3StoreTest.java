@@ -52,13 +52,12 @@ class S3StoreTest {
   @Test
   void aRedirectIsNotFollowedAndNoTextIsQuoted() {
     S3Store store =
-        serve(
-            request ->
-                request
-                    .response()
-                    .setStatusCode(307)
-                    .putHeader("Location", "/elsewhere")
-                    .end("<Error><Code>inner text</Code></Error>"));
+        serve(request ->
+            request
+                .response()
+                .setStatusCode(307)
+                .putHeader("Location", "/elsewhere")
+                .end("<Error><Code>inner text</Code></Error>"));
     assertThatThrownBy(() -> store.open("a"))
         .hasMessageContaining("307")
         .hasMessageNotContaining("inner");
@@ -93,15 +92,13 @@ class S3StoreTest {
     VERTX
         .createNetClient()
         .connect(target.getPort(), "127.0.0.1")
-        .onSuccess(
-            server ->
-                request
-                    .toNetSocket()
-                    .onSuccess(
-                        client -> {
-                          client.pipeTo(server);
-                          server.pipeTo(client);
-                        }));
+        .onSuccess(server ->
+            request
+                .toNetSocket()
+                .onSuccess(client -> {
+                  client.pipeTo(server);
+                  server.pipeTo(client);
+                }));
   }
 
   @Test
@@ -121,26 +118,21 @@ class S3StoreTest {
   @Test
   void aLostConnectionAndABusyServerGetAnotherTry() throws IOException {
     S3Store store =
-        serve(
-            request -> {
-              switch (calls.size()) {
-                case 1 -> request.connection().close();
-                case 2 -> request.response().setStatusCode(503).end();
-                default -> request.response().end("data");
-              }
-            });
+        serve(request -> {
+          switch (calls.size()) {
+            case 1 -> request.connection().close();
+            case 2 -> request.response().setStatusCode(503).end();
+            default -> request.response().end("data");
+          }
+        });
     assertThat(store.open("a")).hasContent("data");
   }
 
   @Test
   void aMissingBucketIsNoMissingSnapshot() {
     S3Store store =
-        serve(
-            request ->
-                request
-                    .response()
-                    .setStatusCode(404)
-                    .end("<Error><Code>NoSuchBucket</Code></Error>"));
+        serve(request ->
+            request.response().setStatusCode(404).end("<Error><Code>NoSuchBucket</Code></Error>"));
     assertThatThrownBy(() -> store.open("a"))
         .isExactlyInstanceOf(S3Refusal.class)
         .hasMessageContaining("NoSuchBucket");
@@ -149,15 +141,14 @@ class S3StoreTest {
   @Test
   void anErrorAfterStatus200FailsAndAbortsTheUpload() {
     S3Store store =
-        serve(
-            request ->
-                request
-                    .response()
-                    .putHeader("ETag", "t")
-                    .end(
-                        calls.size() == 1
-                            ? "<R><UploadId>u</UploadId></R>"
-                            : " <Error><Code>InternalError</Code></Error>"));
+        serve(request ->
+            request
+                .response()
+                .putHeader("ETag", "t")
+                .end(
+                    calls.size() == 1
+                        ? "<R><UploadId>u</UploadId></R>"
+                        : " <Error><Code>InternalError</Code></Error>"));
     assertThatThrownBy(() -> store.put("a", out -> out.write(new byte[S3Connection.PIECE + 1])))
         .hasMessageContaining("InternalError");
     assertThat(calls).filteredOn("POST /etcd/p/a?uploadId=u"::equals).hasSize(6);
@@ -167,17 +158,16 @@ class S3StoreTest {
   @Test
   void aCompletionThatFailsAfterStatus200GetsAnotherTry() throws IOException {
     S3Store store =
-        serve(
-            request ->
-                request
-                    .response()
-                    .putHeader("ETag", "t")
-                    .end(
-                        switch (calls.size()) {
-                          case 1 -> "<R><UploadId>u</UploadId></R>";
-                          case 4 -> " <Error><Code>InternalError</Code></Error>";
-                          default -> "<R><ETag>t</ETag></R>";
-                        }));
+        serve(request ->
+            request
+                .response()
+                .putHeader("ETag", "t")
+                .end(
+                    switch (calls.size()) {
+                      case 1 -> "<R><UploadId>u</UploadId></R>";
+                      case 4 -> " <Error><Code>InternalError</Code></Error>";
+                      default -> "<R><ETag>t</ETag></R>";
+                    }));
     store.put("a", out -> out.write(new byte[S3Connection.PIECE + 1]));
     assertThat(calls).hasSize(5).endsWith("POST /etcd/p/a?uploadId=u");
   }
@@ -185,16 +175,14 @@ class S3StoreTest {
   @Test
   void aServerThatWantsFewerCallsGetsGrowingPauses() throws IOException {
     S3Store store =
-        serve(
-            request -> {
-              switch (calls.size()) {
-                case 1, 2, 3 -> request.response().setStatusCode(503).end();
-                case 4 -> request.response().setStatusCode(429).putHeader("Retry-After", "9").end();
-                case 5 ->
-                    request.response().setStatusCode(429).putHeader("Retry-After", "9999").end();
-                default -> request.response().end("data");
-              }
-            });
+        serve(request -> {
+          switch (calls.size()) {
+            case 1, 2, 3 -> request.response().setStatusCode(503).end();
+            case 4 -> request.response().setStatusCode(429).putHeader("Retry-After", "9").end();
+            case 5 -> request.response().setStatusCode(429).putHeader("Retry-After", "9999").end();
+            default -> request.response().end("data");
+          }
+        });
     assertThat(store.open("a")).hasContent("data");
     assertThat(pauses)
         .isSorted()
@@ -215,16 +203,15 @@ class S3StoreTest {
   void objectsAndPartsCarryTheirMd5() throws IOException {
     List<String> digests = new CopyOnWriteArrayList<>();
     S3Store store =
-        serve(
-            request -> {
-              if (request.method().name().equals("PUT")) {
-                digests.add(String.valueOf(request.getHeader("Content-MD5")));
-              }
-              request
-                  .response()
-                  .putHeader("ETag", "t")
-                  .end("<R><UploadId>u</UploadId><ETag>t</ETag></R>");
-            });
+        serve(request -> {
+          if (request.method().name().equals("PUT")) {
+            digests.add(String.valueOf(request.getHeader("Content-MD5")));
+          }
+          request
+              .response()
+              .putHeader("ETag", "t")
+              .end("<R><UploadId>u</UploadId><ETag>t</ETag></R>");
+        });
     store.put("a", out -> out.write('a'));
     store.put("b", out -> out.write(new byte[S3Connection.PIECE + 1]));
     assertThat(digests)
@@ -256,13 +243,12 @@ class S3StoreTest {
   @Test
   void aWrongRegionIsNamedWithTheRightOne() {
     S3Store store =
-        serve(
-            request ->
-                request
-                    .response()
-                    .setStatusCode(400)
-                    .putHeader("x-amz-bucket-region", "eu-west-1")
-                    .end("<Error><Code>AuthorizationHeaderMalformed</Code></Error>"));
+        serve(request ->
+            request
+                .response()
+                .setStatusCode(400)
+                .putHeader("x-amz-bucket-region", "eu-west-1")
+                .end("<Error><Code>AuthorizationHeaderMalformed</Code></Error>"));
     assertThatThrownBy(() -> store.open("a"))
         .hasMessageContainingAll("spec.s3.region", "eu-west-1");
   }
@@ -276,14 +262,13 @@ class S3StoreTest {
   @Test
   void aListGoesThroughAllPages() throws IOException {
     S3Store store =
-        serve(
-            request ->
-                request
-                    .response()
-                    .end(
-                        "+&/=".equals(request.getParam("continuation-token"))
-                            ? "<R><Key>p/f/2</Key></R>"
-                            : "<R><Key>p/f/1</Key><NextContinuationToken>+&amp;/=</NextContinuationToken></R>"));
+        serve(request ->
+            request
+                .response()
+                .end(
+                    "+&/=".equals(request.getParam("continuation-token"))
+                        ? "<R><Key>p/f/2</Key></R>"
+                        : "<R><Key>p/f/1</Key><NextContinuationToken>+&amp;/=</NextContinuationToken></R>"));
     assertThat(store.list("f/")).containsExactly("1", "2");
   }
 
@@ -342,11 +327,10 @@ class S3StoreTest {
     int port =
         VERTX
             .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(key))
-            .requestHandler(
-                request -> {
-                  calls.add(request.method() + " " + request.uri());
-                  request.endHandler(_ -> answer.accept(request));
-                })
+            .requestHandler(request -> {
+              calls.add(request.method() + " " + request.uri());
+              request.endHandler(_ -> answer.accept(request));
+            })
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()

@@ -80,13 +80,12 @@ class SnapshotArchiveTest {
   void aCutStreamLeavesNothing() throws IOException {
     InputStream closed = InputStream.nullInputStream();
     closed.close();
-    assertThatThrownBy(
-            () ->
-                archive.write(
-                    "shop",
-                    "1",
-                    SOURCE,
-                    new SequenceInputStream(new ByteArrayInputStream(database), closed)))
+    assertThatThrownBy(() ->
+            archive.write(
+                "shop",
+                "1",
+                SOURCE,
+                new SequenceInputStream(new ByteArrayInputStream(database), closed)))
         .isInstanceOf(IOException.class);
     assertThat(root.resolve("ann/shop")).isEmptyDirectory();
   }
@@ -106,11 +105,10 @@ class SnapshotArchiveTest {
               throw new IOException("No space left on device");
             });
     for (Fault fault : faults) {
-      assertThatThrownBy(
-              () ->
-                  write(
-                      new SnapshotArchive(
-                          new FaultyStore(new FolderStore(root), file, fault), "ann", keys)))
+      assertThatThrownBy(() ->
+              write(
+                  new SnapshotArchive(
+                      new FaultyStore(new FolderStore(root), file, fault), "ann", keys)))
           .isInstanceOf(IOException.class);
       assertThat(root.resolve("ann/shop")).isEmptyDirectory();
     }

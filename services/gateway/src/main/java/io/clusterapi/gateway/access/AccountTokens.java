@@ -107,10 +107,9 @@ public final class AccountTokens {
         secrets.get().stream()
             .filter(line -> keyId(line).equals(signature.getKeyIdHeaderValue()))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    refuse(
-                        "the token is from another management plane, or its signing key was retired"));
+            .orElseThrow(() ->
+                refuse(
+                    "the token is from another management plane, or its signing key was retired"));
     signature.setAlgorithmConstraints(ALGORITHM);
     signature.setKey(key(secret));
     try {
@@ -132,20 +131,15 @@ public final class AccountTokens {
     Right named = Impersonation.ofUser(claims.path("sub").asText());
     User user = User.ofAccount(named.namespace(), named.name(), claims.path("uid").asText());
     return stored
-        .test(
-            bindings ->
-                bindings
-                    .findAccount(named.namespace(), named.name())
-                    .filter(user::equals)
-                    .isPresent())
-        .compose(
-            exists ->
-                exists
-                    ? Future.succeededFuture(user)
-                    : Future.failedFuture(
-                        refuse(
-                            "the token's ServiceAccount %s/%s was deleted"
-                                .formatted(named.namespace(), named.name()))));
+        .test(bindings ->
+            bindings.findAccount(named.namespace(), named.name()).filter(user::equals).isPresent())
+        .compose(exists ->
+            exists
+                ? Future.succeededFuture(user)
+                : Future.failedFuture(
+                    refuse(
+                        "the token's ServiceAccount %s/%s was deleted"
+                            .formatted(named.namespace(), named.name()))));
   }
 
   static ApiFailure refuse(String why) {

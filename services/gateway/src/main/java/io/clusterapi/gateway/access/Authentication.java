@@ -171,16 +171,12 @@ public final class Authentication {
   /** Authenticates an open stream again. An OIDC token gets no allowance for clock skew here. */
   public Future<User> confirm(HttpServerRequest request) {
     return authenticate(request)
-        .compose(
-            user ->
-                oidc.flatMap(
-                            issuer ->
-                                readBearerToken(request)
-                                    .map(Authentication::hash)
-                                    .filter(issuer::hasExpired))
-                        .isPresent()
-                    ? Future.failedFuture(ApiFailure.unauthorized())
-                    : Future.succeededFuture(user));
+        .compose(user ->
+            oidc.flatMap(issuer ->
+                    readBearerToken(request).map(Authentication::hash).filter(issuer::hasExpired))
+                    .isPresent()
+                ? Future.failedFuture(ApiFailure.unauthorized())
+                : Future.succeededFuture(user));
   }
 
   /** The token in a request's Authorization header. */
@@ -246,14 +242,12 @@ public final class Authentication {
   }
 
   private Future<User> findByHostToken(String token, String hash, Throwable otherwise) {
-    return host.map(
-            known ->
-                known
-                    .findByToken(token, hash)
-                    .compose(
-                        user ->
-                            user.map(Future::succeededFuture)
-                                .orElseGet(() -> Future.failedFuture(otherwise))))
+    return host.map(known ->
+            known
+                .findByToken(token, hash)
+                .compose(user ->
+                    user.map(Future::succeededFuture)
+                        .orElseGet(() -> Future.failedFuture(otherwise))))
         .orElseGet(() -> Future.failedFuture(otherwise));
   }
 

@@ -80,11 +80,10 @@ public final class Authorization {
     Future<Boolean> bound = stored.test(bindings -> bindings.allows(user, right));
     // A silent service must not slow each write of the file's users.
     return (stored.isCutOff() ? bound.timeout(OUTAGE_MILLIS, TimeUnit.MILLISECONDS) : bound)
-        .recover(
-            _ ->
-                stored.lastKnown().allows(user, right)
-                    ? Future.failedFuture(StoredRights.describeOutage())
-                    : Future.succeededFuture(false));
+        .recover(_ ->
+            stored.lastKnown().allows(user, right)
+                ? Future.failedFuture(StoredRights.describeOutage())
+                : Future.succeededFuture(false));
   }
 
   /** Whether a user has a right; fails with 503 if the host or controlplane-svc does not answer. */
@@ -108,17 +107,16 @@ public final class Authorization {
               decision -> decision.allowed() ? allow() : refuse(user, right, decision.reason()));
     }
     return allowsOwnUser(user, right)
-        .compose(
-            allowed ->
-                allowed
-                    ? allow()
-                    : refuse(
-                        user,
-                        right,
-                        stored.isCutOff() && !right.scope().isEmpty()
-                            ? "permissions from RoleBindings are not in effect while controlplane-svc, which stores"
-                                + " them, does not answer"
-                            : ""));
+        .compose(allowed ->
+            allowed
+                ? allow()
+                : refuse(
+                    user,
+                    right,
+                    stored.isCutOff() && !right.scope().isEmpty()
+                        ? "permissions from RoleBindings are not in effect while controlplane-svc, which stores"
+                            + " them, does not answer"
+                        : ""));
   }
 
   /** Completes when a user may read a document. The gateway's own users may read all documents. */
@@ -128,26 +126,22 @@ public final class Authorization {
     }
     return host()
         .decide(user, method, path)
-        .compose(
-            decision ->
-                decision.allowed()
-                    ? allow()
-                    : Future.failedFuture(
-                        ApiFailure.of(
-                            403,
-                            "Forbidden",
-                            "forbidden: User \"%s\" cannot %s path \"%s\""
-                                .formatted(
-                                    user.name(),
-                                    method.toLowerCase(java.util.Locale.ROOT),
-                                    path))));
+        .compose(decision ->
+            decision.allowed()
+                ? allow()
+                : Future.failedFuture(
+                    ApiFailure.of(
+                        403,
+                        "Forbidden",
+                        "forbidden: User \"%s\" cannot %s path \"%s\""
+                            .formatted(
+                                user.name(), method.toLowerCase(java.util.Locale.ROOT), path))));
   }
 
   private HostAuthorizer host() {
-    return host.orElseThrow(
-        () ->
-            new IllegalStateException(
-                "the user belongs to a host cluster, but no host cluster is configured"));
+    return host.orElseThrow(() ->
+        new IllegalStateException(
+            "the user belongs to a host cluster, but no host cluster is configured"));
   }
 
   private static Future<Void> allow() {

@@ -88,18 +88,14 @@ public final class Escalation {
         bindings.findAccount(namespace, name).orElseThrow(() -> ApiFailure.notFound(kind, name));
     if (!user.isAdmin()) {
       Stream.concat(Stream.of(""), authorization.grantedNamespaces(bindings, account).stream())
-          .flatMap(
-              scope ->
-                  findLack(
-                      "the ServiceAccount has",
-                      authorization.rules(bindings, account, scope),
-                      scope)
-                      .stream())
+          .flatMap(scope ->
+              findLack(
+                  "the ServiceAccount has", authorization.rules(bindings, account, scope), scope)
+                  .stream())
           .findFirst()
-          .ifPresent(
-              lack -> {
-                throw ApiFailure.forbidden(kind.group(), kind.plural(), name, lack);
-              });
+          .ifPresent(lack -> {
+            throw ApiFailure.forbidden(kind.group(), kind.plural(), name, lack);
+          });
     }
     return account;
   }
@@ -113,14 +109,13 @@ public final class Escalation {
     List<Rule> rules =
         bindings
             .findRole(namespace, roleRef)
-            .orElseThrow(
-                () ->
-                    ApiFailure.of(
-                        404,
-                        "NotFound",
-                        ("roleRef of the RoleBinding refers to the %s %s, which does not exist in the namespace"
-                                + " %s; create it first")
-                            .formatted(kind, name, namespace)));
+            .orElseThrow(() ->
+                ApiFailure.of(
+                    404,
+                    "NotFound",
+                    ("roleRef of the RoleBinding refers to the %s %s, which does not exist in the namespace"
+                            + " %s; create it first")
+                        .formatted(kind, name, namespace)));
     return findLack(
         "roleRef refers to the %s %s, which has".formatted(kind, name), rules, namespace);
   }
@@ -139,11 +134,10 @@ public final class Escalation {
         .filter(
             read -> !Rule.anyAllows(authorization.rules(bindings, user, read.namespace()), read))
         .findFirst()
-        .map(
-            read ->
-                ("the RoleBinding's subjects include ServiceAccounts of another namespace, which requires"
-                        + " permission to read them, but %s; ask a user who has that permission")
-                    .formatted(read.refusal(user)));
+        .map(read ->
+            ("the RoleBinding's subjects include ServiceAccounts of another namespace, which requires"
+                    + " permission to read them, but %s; ask a user who has that permission")
+                .formatted(read.refusal(user)));
   }
 
   /** The namespace of the accounts that a subject names; the empty name stands for all. */

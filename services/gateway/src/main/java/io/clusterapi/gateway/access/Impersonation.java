@@ -60,11 +60,9 @@ public final class Impersonation {
     if (!uid.isEmpty()) {
       needed.add(newRight(SelfReviews.AUTHENTICATION, "uids", "", uid));
     }
-    extra.forEach(
-        (key, values) ->
-            values.forEach(
-                value ->
-                    needed.add(newRight(SelfReviews.AUTHENTICATION, "userextras", key, value))));
+    extra.forEach((key, values) ->
+        values.forEach(
+            value -> needed.add(newRight(SelfReviews.AUTHENTICATION, "userextras", key, value))));
     Future<Void> allowed = Future.succeededFuture();
     for (Right right : needed) {
       allowed = allowed.compose(_ -> authorization.check(user, right));
@@ -110,8 +108,7 @@ public final class Impersonation {
       String name = header.getKey().toLowerCase(Locale.ROOT);
       if (name.startsWith(EXTRA)) {
         extra
-            .computeIfAbsent(
-                decodeExtraKey(name.substring(EXTRA.length())), _ -> new ArrayList<>())
+            .computeIfAbsent(decodeExtraKey(name.substring(EXTRA.length())), _ -> new ArrayList<>())
             .add(header.getValue());
       }
     }

@@ -115,30 +115,28 @@ public final class IssuerClient implements SimpleGet {
       findJvmProxy(address).ifPresent(options::setProxyOptions);
     }
     return send(options, null)
-        .compose(
-            answer -> {
-              String location = answer.response().getHeader("Location");
-              if (answer.code() / 100 == 3
-                  && location != null
-                  && redirects < MAX_REDIRECTS
-                  && address.resolve(location).getScheme().equals(address.getScheme())) {
-                return read(address.resolve(location), redirects + 1);
-              }
-              return answer.code() == 200
-                  ? Future.succeededFuture(answer)
-                  : Future.failedFuture(new IOException(address + " answered " + answer.code()));
-            });
+        .compose(answer -> {
+          String location = answer.response().getHeader("Location");
+          if (answer.code() / 100 == 3
+              && location != null
+              && redirects < MAX_REDIRECTS
+              && address.resolve(location).getScheme().equals(address.getScheme())) {
+            return read(address.resolve(location), redirects + 1);
+          }
+          return answer.code() == 200
+              ? Future.succeededFuture(answer)
+              : Future.failedFuture(new IOException(address + " answered " + answer.code()));
+        });
   }
 
   /** Existing installations may set {@code https.proxyHost} to reach the issuer's keys. */
   private static Optional<ProxyOptions> findJvmProxy(URI address) {
     Proxy proxy = ProxySelector.getDefault().select(address).getFirst();
     return Optional.ofNullable((InetSocketAddress) proxy.address())
-        .map(
-            server ->
-                new ProxyOptions()
-                    .setType(proxy.type() == Proxy.Type.SOCKS ? ProxyType.SOCKS5 : ProxyType.HTTP)
-                    .setHost(server.getHostString())
-                    .setPort(server.getPort()));
+        .map(server ->
+            new ProxyOptions()
+                .setType(proxy.type() == Proxy.Type.SOCKS ? ProxyType.SOCKS5 : ProxyType.HTTP)
+                .setHost(server.getHostString())
+                .setPort(server.getPort()));
   }
 }

@@ -56,18 +56,17 @@ public record OidcSettings(
   /** Reads {@code capi.oidc.*}; empty when no issuer is set. */
   public static Optional<OidcSettings> read(Config config) {
     return readText(config, PREFIX + "issuer")
-        .map(
-            issuer ->
-                new OidcSettings(
-                    issuer,
-                    readText(config, PREFIX + "client-id").orElse(""),
-                    readText(config, PREFIX + "cli-client-id"),
-                    readText(config, PREFIX + "jwks-url"),
-                    readText(config, PREFIX + "ca-file"),
-                    readText(config, PREFIX + "username-claim").orElse("sub"),
-                    prefix(readText(config, PREFIX + "username-prefix").orElse("oidc:")),
-                    readText(config, PREFIX + "groups-claim").orElse("groups"),
-                    prefix(readText(config, PREFIX + "groups-prefix").orElse("oidc:"))));
+        .map(issuer ->
+            new OidcSettings(
+                issuer,
+                readText(config, PREFIX + "client-id").orElse(""),
+                readText(config, PREFIX + "cli-client-id"),
+                readText(config, PREFIX + "jwks-url"),
+                readText(config, PREFIX + "ca-file"),
+                readText(config, PREFIX + "username-claim").orElse("sub"),
+                prefix(readText(config, PREFIX + "username-prefix").orElse("oidc:")),
+                readText(config, PREFIX + "groups-claim").orElse("groups"),
+                prefix(readText(config, PREFIX + "groups-prefix").orElse("oidc:"))));
   }
 
   /** A token must be issued to one of these clients. */

@@ -139,14 +139,13 @@ public final class Roles implements Grants {
       grants.add(new Grant(users, groups, namespaces, rulesOf(role, secrets)));
       grants.add(new Grant(users, groups, namespaces, rulesOfAccess(access)));
       // The namespaces limit service accounts. All other identities go by name alone.
-      impersonate.forEach(
-          (resource, names) ->
-              grants.add(
-                  new Grant(
-                      users,
-                      groups,
-                      resource.equals("serviceaccounts") ? namespaces : Set.of(Rule.ANY),
-                      rulesOfImpersonation(resource, names))));
+      impersonate.forEach((resource, names) ->
+          grants.add(
+              new Grant(
+                  users,
+                  groups,
+                  resource.equals("serviceaccounts") ? namespaces : Set.of(Rule.ANY),
+                  rulesOfImpersonation(resource, names))));
     }
     return List.copyOf(grants);
   }

@@ -35,14 +35,13 @@ record Rule(
   static List<Rule> readAll(JsonNode role) {
     return role.path("rules")
         .valueStream()
-        .map(
-            rule ->
-                new Rule(
-                    read(rule, "verbs"),
-                    read(rule, "apiGroups"),
-                    read(rule, "resources"),
-                    read(rule, "resourceNames"),
-                    List.of()))
+        .map(rule ->
+            new Rule(
+                read(rule, "verbs"),
+                read(rule, "apiGroups"),
+                read(rule, "resources"),
+                read(rule, "resourceNames"),
+                List.of()))
         .toList();
   }
 

@@ -101,14 +101,13 @@ public final class SelfReviews {
               attributes.path("name").asText());
       return authorization
           .allows(user, right)
-          .map(
-              allowed -> {
-                status.put("allowed", allowed);
-                if (!allowed) {
-                  status.put("reason", right.refusal(user));
-                }
-                return review;
-              });
+          .map(allowed -> {
+            status.put("allowed", allowed);
+            if (!allowed) {
+              status.put("reason", right.refusal(user));
+            }
+            return review;
+          });
     }
     String verb = review.path("spec").path("nonResourceAttributes").path("verb").asText();
     // Discovery, version and OpenAPI are open to every authenticated user.
@@ -159,9 +158,8 @@ public final class SelfReviews {
               .add(resource.name());
         }
       }
-      allowed.forEach(
-          (group, byVerbs) ->
-              byVerbs.forEach((verbs, names) -> addRule(rules, verbs, group, names)));
+      allowed.forEach((group, byVerbs) ->
+          byVerbs.forEach((verbs, names) -> addRule(rules, verbs, group, names)));
       for (Rule rule : authorization.rules(bindings, user, namespace)) {
         if (!isBroad(rule)) {
           addRule(rules, rule);

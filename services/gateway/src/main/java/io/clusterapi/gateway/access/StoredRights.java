@@ -120,22 +120,21 @@ public final class StoredRights {
     }
     Future.succeededFuture()
         .compose(_ -> ask(copy.stamp(), Long.MAX_VALUE))
-        .onComplete(
-            read -> {
-              cutOff = read.failed();
-              if (read.succeeded()) {
-                copy = read.result();
-              }
-              synchronized (this) {
-                reading = false;
-              }
-              if (read.succeeded()) {
-                result.complete(read.result().bindings());
-              } else {
-                result.completeExceptionally(describeOutage());
-              }
-              startNext();
-            });
+        .onComplete(read -> {
+          cutOff = read.failed();
+          if (read.succeeded()) {
+            copy = read.result();
+          }
+          synchronized (this) {
+            reading = false;
+          }
+          if (read.succeeded()) {
+            result.complete(read.result().bindings());
+          } else {
+            result.completeExceptionally(describeOutage());
+          }
+          startNext();
+        });
   }
 
   /** The first answer has only revisions. They show which objects the next answers must bring. */
@@ -145,22 +144,20 @@ public final class StoredRights {
     Future<ObjectNode> call =
         owner.apply(Mapper.json().createObjectNode().put("stamp", knownStamp).put("after", after));
     return (call.isComplete() ? call : call.timeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS))
-        .compose(
-            answer -> {
-              String stamp = answer.path("stamp").asText();
-              if (!answer.has("revisions")) {
-                return stamp.equals(copy.stamp())
-                    ? Future.succeededFuture(new Copy(copy.bindings(), stamp, askedAt, seenWrites))
-                    : Future.failedFuture("the answer has no revisions");
-              }
-              OptionalLong missing = merge(answer.get("revisions"), answer.path("objects"));
-              if (missing.isPresent()) {
-                return ask("", missing.getAsLong() - 1);
-              }
-              Bindings bindings =
-                  new Bindings(objects.values().stream().map(Stored::object).toList());
-              return Future.succeededFuture(new Copy(bindings, stamp, askedAt, seenWrites));
-            });
+        .compose(answer -> {
+          String stamp = answer.path("stamp").asText();
+          if (!answer.has("revisions")) {
+            return stamp.equals(copy.stamp())
+                ? Future.succeededFuture(new Copy(copy.bindings(), stamp, askedAt, seenWrites))
+                : Future.failedFuture("the answer has no revisions");
+          }
+          OptionalLong missing = merge(answer.get("revisions"), answer.path("objects"));
+          if (missing.isPresent()) {
+            return ask("", missing.getAsLong() - 1);
+          }
+          Bindings bindings = new Bindings(objects.values().stream().map(Stored::object).toList());
+          return Future.succeededFuture(new Copy(bindings, stamp, askedAt, seenWrites));
+        });
   }
 
   /** Takes an answer over, and returns the oldest revision that is still missing. */

@@ -30,10 +30,9 @@ public record GrantingRights(Authorization authorization) implements UserReview,
     ApiCall write = change.call();
     JsonNode old = change.oldObject() == null ? MissingNode.getInstance() : change.oldObject();
     return Escalation.of(authorization, write.user())
-        .map(
-            escalation -> {
-              escalation.checkWrite(write.kind(), change.object(), old, write.path().name());
-              return null;
-            });
+        .map(escalation -> {
+          escalation.checkWrite(write.kind(), change.object(), old, write.path().name());
+          return null;
+        });
   }
 }

@@ -41,11 +41,10 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
     long seconds = readSeconds(sent.at("/spec/expirationSeconds"));
     return Escalation.of(authorization, call.user())
         .map(escalation -> escalation.checkToken(call.namespace(), call.path().name()))
-        .map(
-            account -> {
-              checkValue(sent, "metadata.uid", account.uid());
-              return new Answer(201, describe(call, account, seconds));
-            });
+        .map(account -> {
+          checkValue(sent, "metadata.uid", account.uid());
+          return new Answer(201, describe(call, account, seconds));
+        });
   }
 
   private ObjectNode describe(ApiCall call, User account, long seconds) {
@@ -95,13 +94,11 @@ public record TokenRequests(Authorization authorization, AccountTokens tokens) {
   }
 
   private static void checkKnown(JsonNode object, String prefix, List<String> known) {
-    object.forEachEntry(
-        (field, value) -> {
-          if (!known.contains(field) && !value.isNull()) {
-            throw refuse(
-                prefix + field, "unknown field; the fields are " + String.join(", ", known));
-          }
-        });
+    object.forEachEntry((field, value) -> {
+      if (!known.contains(field) && !value.isNull()) {
+        throw refuse(prefix + field, "unknown field; the fields are " + String.join(", ", known));
+      }
+    });
   }
 
   private static void checkValue(ObjectNode sent, String field, String wanted) {

@@ -67,26 +67,25 @@ public final class EventLists {
             .map(owner -> client.send(owner, HttpMethod.GET, address, null, null, user.name()))
             .toList();
     return Future.join(replies)
-        .transform(
-            _ -> {
-              List<ObjectNode> events = new ArrayList<>();
-              List<String> warnings = new ArrayList<>();
-              EventVersion version = new EventVersion();
-              for (int i = 0; i < asked.size(); i++) {
-                Answer reply = replies.get(i).result();
-                if (reply != null && reply.ok()) {
-                  reply.body().path("items").forEach(event -> events.add((ObjectNode) event));
-                  version.set(asked.get(i), reply.body().at("/metadata/resourceVersion").asLong());
-                } else {
-                  warnings.add(describeOutage(asked.get(i)));
-                }
-              }
-              return Future.succeededFuture(
-                  new Answer(
-                      200,
-                      shape(path, query, representation, events, version.toString()),
-                      List.copyOf(warnings)));
-            });
+        .transform(_ -> {
+          List<ObjectNode> events = new ArrayList<>();
+          List<String> warnings = new ArrayList<>();
+          EventVersion version = new EventVersion();
+          for (int i = 0; i < asked.size(); i++) {
+            Answer reply = replies.get(i).result();
+            if (reply != null && reply.ok()) {
+              reply.body().path("items").forEach(event -> events.add((ObjectNode) event));
+              version.set(asked.get(i), reply.body().at("/metadata/resourceVersion").asLong());
+            } else {
+              warnings.add(describeOutage(asked.get(i)));
+            }
+          }
+          return Future.succeededFuture(
+              new Answer(
+                  200,
+                  shape(path, query, representation, events, version.toString()),
+                  List.copyOf(warnings)));
+        });
   }
 
   /**
@@ -121,26 +120,24 @@ public final class EventLists {
     List<Owner> asked = List.copyOf(owners.present());
     List<Future<HttpClientResponse>> answers =
         asked.stream()
-            .map(
-                owner ->
-                    forwarding.openWatch(
-                        owner, address + "&resourceVersion=" + version.of(owner), user))
+            .map(owner ->
+                forwarding.openWatch(
+                    owner, address + "&resourceVersion=" + version.of(owner), user))
             .toList();
     WatchConnection.prepare(request);
     Future.join(answers)
-        .onComplete(
-            _ -> {
-              Map<Owner, HttpClientResponse> parts = new TreeMap<>();
-              List<String> warnings = new ArrayList<>();
-              for (int i = 0; i < asked.size(); i++) {
-                if (answers.get(i).succeeded()) {
-                  parts.put(asked.get(i), answers.get(i).result());
-                } else {
-                  warnings.add(describeOutage(asked.get(i)));
-                }
-              }
-              watch.start(parts, warnings, forwarding.openWatches());
-            });
+        .onComplete(_ -> {
+          Map<Owner, HttpClientResponse> parts = new TreeMap<>();
+          List<String> warnings = new ArrayList<>();
+          for (int i = 0; i < asked.size(); i++) {
+            if (answers.get(i).succeeded()) {
+              parts.put(asked.get(i), answers.get(i).result());
+            } else {
+              warnings.add(describeOutage(asked.get(i)));
+            }
+          }
+          watch.start(parts, warnings, forwarding.openWatches());
+        });
   }
 
   private static String describeOutage(Owner owner) {

@@ -31,22 +31,17 @@ final class DownloadRelay {
   void relay(String service, RequestOptions source, HttpServerRequest request) {
     client
         .request(source)
-        .compose(
-            call ->
-                call.send()
-                    .compose(
-                        answer ->
-                            answer.statusCode() == 404
-                                ? answer
-                                    .end()
-                                    .onSuccess(
-                                        _ ->
-                                            Failures.answer(request, ApiFailure.noSuchResource()))
-                                : stream(answer, request.response()))
-                    .onFailure(_ -> call.reset()))
+        .compose(call ->
+            call.send()
+                .compose(answer ->
+                    answer.statusCode() == 404
+                        ? answer
+                            .end()
+                            .onSuccess(_ -> Failures.answer(request, ApiFailure.noSuchResource()))
+                        : stream(answer, request.response()))
+                .onFailure(_ -> call.reset()))
         .onFailure(
-            _ ->
-                Failures.answer(request, ApiFailure.unavailable(1, service + " does not answer")));
+            _ -> Failures.answer(request, ApiFailure.unavailable(1, service + " does not answer")));
   }
 
   /** An interrupted body must not look complete. */

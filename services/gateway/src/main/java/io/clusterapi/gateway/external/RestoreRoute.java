@@ -28,14 +28,13 @@ class RestoreRoute {
     DownloadRelay downloads = new DownloadRelay(vertx::createHttpClient);
     router
         .get(PREFIX + "/:namespace/:store/:name")
-        .handler(
-            context ->
-                downloads.relay(
-                    Owner.CONTROLPLANE.service(),
-                    new RequestOptions()
-                        .setHost("127.0.0.1")
-                        .setPort(port.get())
-                        .setURI(context.normalizedPath().substring(PREFIX.length())),
-                    context.request()));
+        .handler(context ->
+            downloads.relay(
+                Owner.CONTROLPLANE.service(),
+                new RequestOptions()
+                    .setHost("127.0.0.1")
+                    .setPort(port.get())
+                    .setURI(context.normalizedPath().substring(PREFIX.length())),
+                context.request()));
   }
 }

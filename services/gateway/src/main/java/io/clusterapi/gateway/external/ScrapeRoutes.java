@@ -48,21 +48,19 @@ class ScrapeRoutes {
     Map<String, Target> targets = findLocalTargets(config);
     DownloadRelay scrapes = new DownloadRelay((options, pool) -> tls.client(vertx, options, pool));
     router.get(TARGETS).handler(context -> list(context.request(), targets));
-    targets.forEach(
-        (name, target) ->
-            router
-                .get(TARGETS + "/" + name)
-                .handler(
-                    context ->
-                        scrapes.relay(
-                            name,
-                            new RequestOptions()
-                                .setHost(target.address().getHost())
-                                .setPort(target.address().getPort())
-                                .setURI(METRICS)
-                                .putHeader("Accept", "text/plain")
-                                .putHeader("Authorization", connections.token().authorization()),
-                            context.request())));
+    targets.forEach((name, target) ->
+        router
+            .get(TARGETS + "/" + name)
+            .handler(context ->
+                scrapes.relay(
+                    name,
+                    new RequestOptions()
+                        .setHost(target.address().getHost())
+                        .setPort(target.address().getPort())
+                        .setURI(METRICS)
+                        .putHeader("Accept", "text/plain")
+                        .putHeader("Authorization", connections.token().authorization()),
+                    context.request())));
   }
 
   /** Further replicas have a number after their name. Other servers list their own processes. */
@@ -90,9 +88,8 @@ class ScrapeRoutes {
     String gateway = Owner.GATEWAY.service();
     ArrayNode groups =
         Mapper.json().createArrayNode().add(describe(server, gateway, gateway, METRICS));
-    targets.forEach(
-        (name, target) ->
-            groups.add(describe(server, target.service(), name, TARGETS + "/" + name)));
+    targets.forEach((name, target) ->
+        groups.add(describe(server, target.service(), name, TARGETS + "/" + name)));
     ResponseWriter.writeText(request.response(), 200, Buffer.buffer(Mapper.toBytes(groups)));
   }
 

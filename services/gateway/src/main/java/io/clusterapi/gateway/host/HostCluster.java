@@ -171,13 +171,12 @@ public final class HostCluster implements Host {
     }
     return sources
         .copyCertificates(write.namespace(), name)
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    ApiFailure.unavailable(
-                        RETRY_AFTER_SECONDS,
-                        "cannot look for the cluster's certificates in the host cluster (%s); try again shortly"
-                            .formatted(failure.getMessage()))));
+        .recover(failure ->
+            Future.failedFuture(
+                ApiFailure.unavailable(
+                    RETRY_AFTER_SECONDS,
+                    "cannot look for the cluster's certificates in the host cluster (%s); try again shortly"
+                        .formatted(failure.getMessage()))));
   }
 
   private static String readName(ApiCall write) {

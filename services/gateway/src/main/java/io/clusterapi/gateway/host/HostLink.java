@@ -37,14 +37,13 @@ public class HostLink {
     HostGroups.refuseDisplaced(LeftVersions.ofProcess(), connections.owners());
     this.cluster =
         HostSettings.read(config, System.getenv())
-            .map(
-                _ ->
-                    new HostCluster(
-                        vertx,
-                        client,
-                        connections.forwarding(),
-                        connections.owners(),
-                        NamedSources.read(config)));
+            .map(_ ->
+                new HostCluster(
+                    vertx,
+                    client,
+                    connections.forwarding(),
+                    connections.owners(),
+                    NamedSources.read(config)));
   }
 
   /** Empty without a host. */

@@ -346,10 +346,7 @@ public final class Gateway {
     String caller = RequestSteps.caller(user);
     return RequestMemory.of(vertx)
         .withBody(
-            request,
-            caller,
-            limit,
-            body -> large.run(caller, body.length, _ -> use.apply(body)));
+            request, caller, limit, body -> large.run(caller, body.length, _ -> use.apply(body)));
   }
 
   private static boolean isHealth(String path) {

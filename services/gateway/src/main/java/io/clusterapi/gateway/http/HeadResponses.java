@@ -22,17 +22,16 @@ class HeadResponses {
     router
         .route()
         .order(Integer.MIN_VALUE)
-        .handler(
-            context -> {
-              if (context.request().method().equals(HttpMethod.HEAD)
-                  && context.request().version() == HttpVersion.HTTP_2
-                  && !Proxy.isProxyClass(context.response().getClass())) {
-                // A routing context cannot change its response, so the request is routed again.
-                router.handle(withoutBody(context.request()));
-              } else {
-                context.next();
-              }
-            });
+        .handler(context -> {
+          if (context.request().method().equals(HttpMethod.HEAD)
+              && context.request().version() == HttpVersion.HTTP_2
+              && !Proxy.isProxyClass(context.response().getClass())) {
+            // A routing context cannot change its response, so the request is routed again.
+            router.handle(withoutBody(context.request()));
+          } else {
+            context.next();
+          }
+        });
   }
 
   private static HttpServerRequest withoutBody(HttpServerRequest request) {

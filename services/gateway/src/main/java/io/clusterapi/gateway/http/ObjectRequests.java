@@ -167,23 +167,17 @@ final class ObjectRequests {
         request.isEnded()
             ? Future.succeededFuture(new byte[0]).compose(withBody)
             : memory.withBody(request, caller, maxBody, withBody);
-    answered.onComplete(
-        ended -> {
-          Answer answer = ended.result();
-          if (ended.failed() || !answer.ok()) {
-            respond(vertx, request, wanted, answered);
-          } else {
-            memory
-                .send(
-                    request.response(),
-                    caller,
-                    wanted,
-                    answer.code(),
-                    answer.body(),
-                    answer.warnings())
-                .onFailure(failure -> Failures.answer(request, failure));
-          }
-        });
+    answered.onComplete(ended -> {
+      Answer answer = ended.result();
+      if (ended.failed() || !answer.ok()) {
+        respond(vertx, request, wanted, answered);
+      } else {
+        memory
+            .send(
+                request.response(), caller, wanted, answer.code(), answer.body(), answer.warnings())
+            .onFailure(failure -> Failures.answer(request, failure));
+      }
+    });
   }
 
   /** Streams a request to its owner. Its body needs room for what the connections buffer. */
@@ -203,15 +197,14 @@ final class ObjectRequests {
   private Future<Answer> sendOrAnswerEmpty(HttpServerRequest request, ApiCall call) {
     Representation wanted = Representation.negotiate(request.getHeader("Accept"));
     return (call.method().equals("GET") ? forwarding.send(call) : writes.send(call))
-        .map(
-            answer ->
-                answer.ok() || answer.code() == 503
-                    ? new Answer(
-                        200,
-                        installation.shapeList(
-                            call.kind(), call.path(), call.query(), wanted, answer.body()),
-                        answer.warnings())
-                    : answer);
+        .map(answer ->
+            answer.ok() || answer.code() == 503
+                ? new Answer(
+                    200,
+                    installation.shapeList(
+                        call.kind(), call.path(), call.query(), wanted, answer.body()),
+                    answer.warnings())
+                : answer);
   }
 
   void serveEvents(

@@ -29,22 +29,20 @@ final class RequestSteps {
     if (!check.isComplete()) {
       // The body waits for the check. If nobody reads it, it must not block the connection.
       request.pause();
-      context.addEndHandler(
-          _ -> {
-            if (!request.isEnded()) {
-              request.resume();
-            }
-          });
+      context.addEndHandler(_ -> {
+        if (!request.isEnded()) {
+          request.resume();
+        }
+      });
     }
     check
-        .onSuccess(
-            result -> {
-              try {
-                then.accept(result);
-              } catch (RuntimeException e) {
-                Failures.answer(request, e);
-              }
-            })
+        .onSuccess(result -> {
+          try {
+            then.accept(result);
+          } catch (RuntimeException e) {
+            Failures.answer(request, e);
+          }
+        })
         .onFailure(failure -> Failures.answer(request, failure));
   }
 
@@ -56,15 +54,13 @@ final class RequestSteps {
     HttpServerResponse response = request.response();
     result
         .onFailure(failure -> Failures.answer(request, failure))
-        .onSuccess(
-            answer -> {
-              int retryAfter =
-                  answer.ok() ? 0 : answer.body().at("/details/retryAfterSeconds").asInt();
-              if (retryAfter > 0 && !response.closed()) {
-                response.putHeader("Retry-After", Integer.toString(retryAfter));
-              }
-              ResponseWriter.write(
-                  vertx, response, representation, answer.code(), answer.body(), answer.warnings());
-            });
+        .onSuccess(answer -> {
+          int retryAfter = answer.ok() ? 0 : answer.body().at("/details/retryAfterSeconds").asInt();
+          if (retryAfter > 0 && !response.closed()) {
+            response.putHeader("Retry-After", Integer.toString(retryAfter));
+          }
+          ResponseWriter.write(
+              vertx, response, representation, answer.code(), answer.body(), answer.warnings());
+        });
   }
 }

@@ -51,13 +51,12 @@ record Restarts(Owners owners, Forwarding forwarding, Host host) {
             ? forwarding.waits().await(Owner.CONTROLPLANE, caller).otherwiseEmpty()
             : Future.succeededFuture();
     Future<Void> there = secrets.compose(_ -> forwarding.waits().await(owner, caller));
-    context.addEndHandler(
-        _ -> {
-          if (!there.succeeded() && !context.response().headWritten()) {
-            // The client has left, and nothing was sent. The audit must not record a success.
-            context.response().setStatusCode(503);
-          }
-        });
+    context.addEndHandler(_ -> {
+      if (!there.succeeded() && !context.response().headWritten()) {
+        // The client has left, and nothing was sent. The audit must not record a success.
+        context.response().setStatusCode(503);
+      }
+    });
     return there;
   }
 
@@ -91,26 +90,24 @@ record Restarts(Owners owners, Forwarding forwarding, Host host) {
   private Future<Answer> repeat(
       OwnerWaits.Caller caller, Supplier<Future<Answer>> run, Set<Owner> awaited) {
     return run.get()
-        .recover(
-            failure -> {
-              Optional<Owner> missed = Outages.findOwner(failure, owners.present());
-              return missed.isPresent() && awaited.add(missed.get())
-                  ? forwarding
-                      .waits()
-                      .await(missed.get(), caller)
-                      .compose(_ -> repeat(caller, run, awaited))
-                  : Future.failedFuture(failure);
-            });
+        .recover(failure -> {
+          Optional<Owner> missed = Outages.findOwner(failure, owners.present());
+          return missed.isPresent() && awaited.add(missed.get())
+              ? forwarding
+                  .waits()
+                  .await(missed.get(), caller)
+                  .compose(_ -> repeat(caller, run, awaited))
+              : Future.failedFuture(failure);
+        });
   }
 
   private static OwnerWaits.Caller newCaller(RoutingContext context, User user, long bytes) {
     Promise<Void> gone = Promise.promise();
-    context.addEndHandler(
-        ended -> {
-          if (ended.failed()) {
-            gone.tryComplete();
-          }
-        });
+    context.addEndHandler(ended -> {
+      if (ended.failed()) {
+        gone.tryComplete();
+      }
+    });
     if (context.response().closed()) {
       gone.tryComplete();
     }

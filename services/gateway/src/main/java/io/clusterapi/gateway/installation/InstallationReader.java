@@ -93,21 +93,20 @@ public final class InstallationReader {
                     .filter(object -> matchesPath(path, object))
                     .toList(),
             false)
-        .map(
-            found -> {
-              if (watch) {
-                watch(request, new Shaping(kind, path, query, representation), found);
-                return null;
-              }
-              if (!path.collection() && found.isEmpty()) {
-                throw ApiFailure.notFound(kind, path.name());
-              }
-              Shaping shaping = new Shaping(kind, path, query, representation);
-              ObjectNode body =
-                  path.collection() ? shaping.list(found) : shaping.single(found.getFirst());
-              ResponseWriter.write(vertx, request.response(), representation, 200, body, List.of());
-              return null;
-            });
+        .map(found -> {
+          if (watch) {
+            watch(request, new Shaping(kind, path, query, representation), found);
+            return null;
+          }
+          if (!path.collection() && found.isEmpty()) {
+            throw ApiFailure.notFound(kind, path.name());
+          }
+          Shaping shaping = new Shaping(kind, path, query, representation);
+          ObjectNode body =
+              path.collection() ? shaping.list(found) : shaping.single(found.getFirst());
+          ResponseWriter.write(vertx, request.response(), representation, 200, body, List.of());
+          return null;
+        });
   }
 
   /** Brings the items of a list into the shape that a request asks for. A Status has no items. */
@@ -165,13 +164,11 @@ public final class InstallationReader {
     }
     Supplier<Future<?>> end = () -> response.ended() ? Future.succeededFuture() : response.end();
     Runnable forget = openWatches.register(response, end);
-    long timer =
-        vertx.setTimer(seconds * 1_000, _ -> end.get().onComplete(_ -> forget.run()));
-    response.closeHandler(
-        _ -> {
-          vertx.cancelTimer(timer);
-          forget.run();
-        });
+    long timer = vertx.setTimer(seconds * 1_000, _ -> end.get().onComplete(_ -> forget.run()));
+    response.closeHandler(_ -> {
+      vertx.cancelTimer(timer);
+      forget.run();
+    });
   }
 
   private static long parseTimeout(String timeout) {

@@ -106,12 +106,11 @@ class IntakeTopics {
             pause.toMillis(),
             TimeUnit.MILLISECONDS,
             work -> new Thread(work, "capi-topics").start())
-        .execute(
-            () -> {
-              if (!stopped) {
-                step.run();
-              }
-            });
+        .execute(() -> {
+          if (!stopped) {
+            step.run();
+          }
+        });
   }
 
   @PreDestroy

@@ -100,9 +100,8 @@ final class ManifestApplier {
     Retries retries = new Retries(vertx, System.nanoTime() + retryFor.toNanos());
     Future<WriteOnce.Registered> registration =
         once.register(submission, retries)
-            .otherwise(
-                failure ->
-                    new WriteOnce.Registered(submission, Answer.of(explain(submission, failure))));
+            .otherwise(failure ->
+                new WriteOnce.Registered(submission, Answer.of(explain(submission, failure))));
     Promise<Void> done = Promise.promise();
     runInTurn(
         IntStream.range(0, objects.size()).iterator(),
@@ -235,23 +234,20 @@ final class ManifestApplier {
             : Future.succeededFuture(WriteOnce.empty(404));
     Function<ApiCall, Future<Answer>> send =
         write ->
-            retries.send(
-                () ->
-                    checkNamespaceAndSend(write)
-                        .otherwise(failure -> Answer.of(explain(submission, failure))));
+            retries.send(() ->
+                checkNamespaceAndSend(write)
+                    .otherwise(failure -> Answer.of(explain(submission, failure))));
     return before
         .compose(_ -> once.run(call, registered, result.getIndex(), retries, send))
-        .map(
-            reply -> {
-              // A repeat is recorded too: the gateway that wrote may have died before its record.
-              accessLog.record(USER, Right.of(call.method(), call.path(), Map.of()), reply.code());
-              boolean exists =
-                  reply.code() == WriteOnce.REPEATED ? before.result().ok() : reply.ok();
-              if (exists && call.isApply() && call.kind().namespaced() && !call.isDryRun()) {
-                namespaces.recordUse(call.namespace(), call.kind().owner());
-              }
-              return describe(call, before.result(), reply, result);
-            });
+        .map(reply -> {
+          // A repeat is recorded too: the gateway that wrote may have died before its record.
+          accessLog.record(USER, Right.of(call.method(), call.path(), Map.of()), reply.code());
+          boolean exists = reply.code() == WriteOnce.REPEATED ? before.result().ok() : reply.ok();
+          if (exists && call.isApply() && call.kind().namespaced() && !call.isDryRun()) {
+            namespaces.recordUse(call.namespace(), call.kind().owner());
+          }
+          return describe(call, before.result(), reply, result);
+        });
   }
 
   private static ManifestResult.Builder describe(
@@ -296,11 +292,10 @@ final class ManifestApplier {
     }
     return namespaces
         .checkExists(call.namespace())
-        .transform(
-            check ->
-                check.cause() instanceof ApiFailure refusal
-                    ? Future.succeededFuture(Answer.of(refusal))
-                    : writes.send(call));
+        .transform(check ->
+            check.cause() instanceof ApiFailure refusal
+                ? Future.succeededFuture(Answer.of(refusal))
+                : writes.send(call));
   }
 
   private static long version(Answer answer) {

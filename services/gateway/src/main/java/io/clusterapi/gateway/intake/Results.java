@@ -41,10 +41,9 @@ final class Results {
                 .body()
                 .at("/details/causes")
                 .valueStream()
-                .map(
-                    cause ->
-                        new FieldProblem(
-                            cause.path("field").asText(""), cause.path("message").asText("")))
+                .map(cause ->
+                    new FieldProblem(
+                        cause.path("field").asText(""), cause.path("message").asText("")))
                 .toList());
   }
 
@@ -73,10 +72,8 @@ final class Results {
     result.setProblems(
         result.getProblems().stream()
             .limit(MOST_ENTRIES)
-            .map(
-                problem ->
-                    new FieldProblem(
-                        cut(problem.getField()), cut(hide.apply(problem.getMessage()))))
+            .map(problem ->
+                new FieldProblem(cut(problem.getField()), cut(hide.apply(problem.getMessage()))))
             .toList());
     return result;
   }

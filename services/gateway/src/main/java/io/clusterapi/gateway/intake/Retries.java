@@ -24,19 +24,16 @@ record Retries(Vertx vertx, long deadline) {
   private Future<Answer> send(Supplier<Future<Answer>> request, long pause) {
     return request
         .get()
-        .compose(
-            reply -> {
-              if (!TRANSIENT.contains(reply.code())
-                  || System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pause) - deadline > 0) {
-                return Future.succeededFuture(reply);
-              }
-              return vertx
-                  .timer(pause)
-                  .compose(_ -> send(request, Math.min(pause * 2, LONGEST_PAUSE_MILLIS)))
-                  // A later 503 would say that nothing was stored.
-                  .map(
-                      last ->
-                          reply.code() == 504 && TRANSIENT.contains(last.code()) ? reply : last);
-            });
+        .compose(reply -> {
+          if (!TRANSIENT.contains(reply.code())
+              || System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pause) - deadline > 0) {
+            return Future.succeededFuture(reply);
+          }
+          return vertx
+              .timer(pause)
+              .compose(_ -> send(request, Math.min(pause * 2, LONGEST_PAUSE_MILLIS)))
+              // A later 503 would say that nothing was stored.
+              .map(last -> reply.code() == 504 && TRANSIENT.contains(last.code()) ? reply : last);
+        });
   }
 }

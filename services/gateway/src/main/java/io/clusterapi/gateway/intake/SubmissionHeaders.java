@@ -87,10 +87,9 @@ final class SubmissionHeaders {
 
   List<String> warnings() {
     return ignored.stream()
-        .map(
-            name ->
-                "header %s is unknown and has no effect; the supported headers are %s"
-                    .formatted(Results.cut(name), String.join(", ", KNOWN)))
+        .map(name ->
+            "header %s is unknown and has no effect; the supported headers are %s"
+                .formatted(Results.cut(name), String.join(", ", KNOWN)))
         .toList();
   }
 

@@ -95,24 +95,23 @@ final class WriteOnce {
     }
     return retries
         .send(() -> exchange(owner, ids))
-        .compose(
-            known -> {
-              if (!known.ok()) {
-                remember(owner, ids.tried());
-                return Future.succeededFuture(known);
-              }
-              if (has(known, ids.applied())) {
-                return Future.succeededFuture(empty(REPEATED));
-              }
-              if (has(known, ids.tried())) {
-                // The first refusal may not have been published. A dry run finds its words again.
-                return send.apply(write.withParameter("dryRun", "All"))
-                    .map(reply -> succeeded(write, reply) ? refusedBefore() : reply);
-              }
-              return send.apply(
-                      write.withParameter(WriteIds.PARAMETER, ids.applied() + "," + ids.tried()))
-                  .compose(reply -> settle(write, ids, retries, reply));
-            });
+        .compose(known -> {
+          if (!known.ok()) {
+            remember(owner, ids.tried());
+            return Future.succeededFuture(known);
+          }
+          if (has(known, ids.applied())) {
+            return Future.succeededFuture(empty(REPEATED));
+          }
+          if (has(known, ids.tried())) {
+            // The first refusal may not have been published. A dry run finds its words again.
+            return send.apply(write.withParameter("dryRun", "All"))
+                .map(reply -> succeeded(write, reply) ? refusedBefore() : reply);
+          }
+          return send.apply(
+                  write.withParameter(WriteIds.PARAMETER, ids.applied() + "," + ids.tried()))
+              .compose(reply -> settle(write, ids, retries, reply));
+        });
   }
 
   /** A refused write has no commit that stores its ids. Nor has a write that changes nothing. */
@@ -125,16 +124,15 @@ final class WriteOnce {
     remember(owner, ids.tried());
     return retries
         .send(() -> exchange(owner, ids))
-        .map(
-            known -> {
-              if (succeeded) {
-                return known.ok()
-                    ? reply
-                    : Answer.of(ApiFailure.outcomeUnknown("the object's service"));
-              }
-              // A try whose answer was lost, or another gateway, may have won.
-              return has(known, ids.applied()) ? empty(REPEATED) : reply;
-            });
+        .map(known -> {
+          if (succeeded) {
+            return known.ok()
+                ? reply
+                : Answer.of(ApiFailure.outcomeUnknown("the object's service"));
+          }
+          // A try whose answer was lost, or another gateway, may have won.
+          return has(known, ids.applied()) ? empty(REPEATED) : reply;
+        });
   }
 
   private Future<Answer> exchange(Owner owner, Ids ids) {
@@ -142,30 +140,28 @@ final class WriteOnce {
     unsent.getOrDefault(owner, new ArrayDeque<>()).forEach(request.putArray("take")::add);
     request.putArray("find").add(ids.applied()).add(ids.tried());
     return callStore(owner, request)
-        .map(
-            answer -> {
-              if (answer.ok()) {
-                unsent.remove(owner);
-              }
-              return answer;
-            });
+        .map(answer -> {
+          if (answer.ok()) {
+            unsent.remove(owner);
+          }
+          return answer;
+        });
   }
 
   /** The answer stands in for that of the write, and a deletion would take a 404 for a success. */
   private Future<Answer> callStore(Owner owner, ObjectNode request) {
     return store
         .call(owner, request)
-        .map(
-            answer ->
-                answer.code() != 404
-                    ? answer
-                    : Answer.of(
-                        ApiFailure.of(
-                            500,
-                            "InternalError",
-                            ("%s answered the check for repeated submissions with HTTP status 404;"
-                                    + " check the gateway's setting %s, and submit the manifest again")
-                                .formatted(owner.service(), ServiceClient.addressKey(owner)))));
+        .map(answer ->
+            answer.code() != 404
+                ? answer
+                : Answer.of(
+                    ApiFailure.of(
+                        500,
+                        "InternalError",
+                        ("%s answered the check for repeated submissions with HTTP status 404;"
+                                + " check the gateway's setting %s, and submit the manifest again")
+                            .formatted(owner.service(), ServiceClient.addressKey(owner)))));
   }
 
   private void remember(Owner owner, String id) {

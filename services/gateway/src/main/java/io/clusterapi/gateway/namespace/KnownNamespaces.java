@@ -166,21 +166,20 @@ public class KnownNamespaces implements Namespaces {
         .send(
             ApiCall.of("POST", KIND, ApiPaths.of(KIND, "", ""), SELF)
                 .withBody(ApiCall.JSON, object))
-        .onSuccess(
-            answer -> {
-              creations.remove(namespace);
-              created.complete();
-              if (answer.ok() || answer.code() == 409) {
-                terminating.putIfAbsent(namespace, false);
-              } else if (answer.code() >= 500 || answer.code() == 423 || answer.code() == 429) {
-                LOG.debugf("cannot create the Namespace object of %s yet; trying again", namespace);
-                retry(() -> ensureExists(namespace));
-              } else {
-                LOG.warnf(
-                    "cannot create the Namespace object for namespace %s: %s",
-                    namespace, answer.message());
-              }
-            });
+        .onSuccess(answer -> {
+          creations.remove(namespace);
+          created.complete();
+          if (answer.ok() || answer.code() == 409) {
+            terminating.putIfAbsent(namespace, false);
+          } else if (answer.code() >= 500 || answer.code() == 423 || answer.code() == 429) {
+            LOG.debugf("cannot create the Namespace object of %s yet; trying again", namespace);
+            retry(() -> ensureExists(namespace));
+          } else {
+            LOG.warnf(
+                "cannot create the Namespace object for namespace %s: %s",
+                namespace, answer.message());
+          }
+        });
   }
 
   @Override

@@ -108,32 +108,28 @@ final class NamespaceDeletion {
     for (int i = 0; i < stages.size(); i++) {
       int stage = i;
       result =
-          result.compose(
-              before -> {
-                reached.merge(namespace, stage, Math::max);
-                Promise<Pass> cleared = Promise.promise();
-                clearStage(namespace, uid, stages.get(stage), Pass.EMPTY, cleared);
-                return cleared.future().map(before::and);
-              });
+          result.compose(before -> {
+            reached.merge(namespace, stage, Math::max);
+            Promise<Pass> cleared = Promise.promise();
+            clearStage(namespace, uid, stages.get(stage), Pass.EMPTY, cleared);
+            return cleared.future().map(before::and);
+          });
     }
     result
-        .compose(
-            pass ->
-                isTerminating(namespace, uid)
-                    .compose(
-                        still ->
-                            still ? conclude(namespace, uid, pass) : Future.succeededFuture(true)))
+        .compose(pass ->
+            isTerminating(namespace, uid)
+                .compose(
+                    still -> still ? conclude(namespace, uid, pass) : Future.succeededFuture(true)))
         .onFailure(failure -> logFailure(namespace, failure))
         .otherwise(true)
-        .onSuccess(
-            finished -> {
-              if (finished) {
-                running.remove(uid);
-                reached.remove(namespace);
-              } else {
-                empty(namespace, uid);
-              }
-            });
+        .onSuccess(finished -> {
+          if (finished) {
+            running.remove(uid);
+            reached.remove(namespace);
+          } else {
+            empty(namespace, uid);
+          }
+        });
   }
 
   /** The pauses of a gateway that stops are cancelled, which is no fault. */
@@ -159,42 +155,38 @@ final class NamespaceDeletion {
   private Future<Boolean> isTerminating(String namespace, String uid) {
     return forwarding
         .send(newCall("GET", namespace, ""))
-        .compose(
-            answer -> {
-              if (!answer.ok() && answer.code() != 404) {
-                return pause(RETRY_MILLIS).compose(_ -> isTerminating(namespace, uid));
-              }
-              JsonNode metadata = answer.body().path("metadata");
-              return Future.succeededFuture(
-                  metadata.path("uid").asText().equals(uid) && metadata.has("deletionTimestamp"));
-            });
+        .compose(answer -> {
+          if (!answer.ok() && answer.code() != 404) {
+            return pause(RETRY_MILLIS).compose(_ -> isTerminating(namespace, uid));
+          }
+          JsonNode metadata = answer.body().path("metadata");
+          return Future.succeededFuture(
+              metadata.path("uid").asText().equals(uid) && metadata.has("deletionTimestamp"));
+        });
   }
 
   /** Deletes the objects of a stage until none is left. */
   private void clearStage(
       String namespace, String uid, List<Kind> stage, Pass before, Promise<Pass> done) {
     isTerminating(namespace, uid)
-        .onSuccess(
-            still -> {
-              if (!still) {
-                done.complete(Pass.NOT_EMPTY);
-                return;
-              }
-              List<Future<Pass>> kinds =
-                  stage.stream().map(kind -> clearKind(namespace, kind)).toList();
-              Future.join(kinds)
-                  .onFailure(done::fail)
-                  .onSuccess(
-                      _ -> {
-                        Pass pass =
-                            kinds.stream().map(Future::result).reduce(Pass.EMPTY, Pass::and);
-                        if (pass == Pass.NOT_EMPTY) {
-                          clearStage(namespace, uid, stage, pass, done);
-                        } else {
-                          done.complete(before.and(pass));
-                        }
-                      });
-            });
+        .onSuccess(still -> {
+          if (!still) {
+            done.complete(Pass.NOT_EMPTY);
+            return;
+          }
+          List<Future<Pass>> kinds =
+              stage.stream().map(kind -> clearKind(namespace, kind)).toList();
+          Future.join(kinds)
+              .onFailure(done::fail)
+              .onSuccess(_ -> {
+                Pass pass = kinds.stream().map(Future::result).reduce(Pass.EMPTY, Pass::and);
+                if (pass == Pass.NOT_EMPTY) {
+                  clearStage(namespace, uid, stage, pass, done);
+                } else {
+                  done.complete(before.and(pass));
+                }
+              });
+        });
   }
 
   /** Deletes the objects of a kind and waits until they are gone. The host's admission applies. */
@@ -204,28 +196,27 @@ final class NamespaceDeletion {
         .send(
             ApiCall.of("DELETE", kind, collection, KnownNamespaces.SELF)
                 .withParameter("propagationPolicy", "Background"))
-        .compose(
-            answer -> {
-              if (answer.code() == 503 && !source.mayHoldObjectsOf(namespace, kind.owner())) {
-                return Future.succeededFuture(Pass.UNCONFIRMED);
-              }
-              if (!answer.ok()) {
-                return pause(RETRY_MILLIS).map(Pass.NOT_EMPTY);
-              }
-              Set<String> held = new HashSet<>();
-              for (JsonNode item : answer.body().path("items")) {
-                if (!item.at("/metadata/finalizers").isEmpty()) {
-                  held.add(item.at("/metadata/name").asText());
-                }
-              }
-              if (held.isEmpty()) {
-                return Future.succeededFuture(
-                    answer.body().path("items").isEmpty() ? Pass.EMPTY : Pass.NOT_EMPTY);
-              }
-              reportRemaining(namespace, kind, held);
-              String revision = answer.body().at("/metadata/resourceVersion").asText();
-              return awaitRemoval(kind, collection, revision, held).map(Pass.NOT_EMPTY);
-            });
+        .compose(answer -> {
+          if (answer.code() == 503 && !source.mayHoldObjectsOf(namespace, kind.owner())) {
+            return Future.succeededFuture(Pass.UNCONFIRMED);
+          }
+          if (!answer.ok()) {
+            return pause(RETRY_MILLIS).map(Pass.NOT_EMPTY);
+          }
+          Set<String> held = new HashSet<>();
+          for (JsonNode item : answer.body().path("items")) {
+            if (!item.at("/metadata/finalizers").isEmpty()) {
+              held.add(item.at("/metadata/name").asText());
+            }
+          }
+          if (held.isEmpty()) {
+            return Future.succeededFuture(
+                answer.body().path("items").isEmpty() ? Pass.EMPTY : Pass.NOT_EMPTY);
+          }
+          reportRemaining(namespace, kind, held);
+          String revision = answer.body().at("/metadata/resourceVersion").asText();
+          return awaitRemoval(kind, collection, revision, held).map(Pass.NOT_EMPTY);
+        });
   }
 
   /** Completes when all named objects are gone, or when the watch ends. */
@@ -238,21 +229,20 @@ final class NamespaceDeletion {
             kind.owner(),
             ApiPaths.format(collection) + "?watch=true&resourceVersion=" + revision,
             KnownNamespaces.SELF)
-        .onSuccess(
-            response -> {
-              response.handler(
-                  RecordParser.newDelimited(
-                      "\n",
-                      line -> {
-                        removeIfDeleted(line, held);
-                        if (held.isEmpty() && gone.tryComplete()) {
-                          response.request().reset();
-                        }
-                      }));
-              response.exceptionHandler(_ -> giveUp.run());
-              response.endHandler(_ -> giveUp.run());
-              response.resume();
-            })
+        .onSuccess(response -> {
+          response.handler(
+              RecordParser.newDelimited(
+                  "\n",
+                  line -> {
+                    removeIfDeleted(line, held);
+                    if (held.isEmpty() && gone.tryComplete()) {
+                      response.request().reset();
+                    }
+                  }));
+          response.exceptionHandler(_ -> giveUp.run());
+          response.endHandler(_ -> giveUp.run());
+          response.resume();
+        })
         .onFailure(_ -> giveUp.run());
     return gone.future();
   }
@@ -292,11 +282,10 @@ final class NamespaceDeletion {
     empty.putObject("spec").putArray("finalizers");
     return forwarding
         .send(newCall("PUT", namespace, "finalize").withBody(ApiCall.JSON, empty))
-        .compose(
-            answer ->
-                answer.ok() || answer.code() == 404 || answer.code() == 409
-                    ? Future.succeededFuture()
-                    : pause(RETRY_MILLIS).compose(_ -> release(namespace, uid)));
+        .compose(answer ->
+            answer.ok() || answer.code() == 404 || answer.code() == 409
+                ? Future.succeededFuture()
+                : pause(RETRY_MILLIS).compose(_ -> release(namespace, uid)));
   }
 
   private Future<Void> pause(long millis) {

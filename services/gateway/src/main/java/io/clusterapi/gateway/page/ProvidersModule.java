@@ -22,20 +22,18 @@ final class ProvidersModule {
   static byte[] render() {
     List<String> names =
         ProviderCatalog.names().stream()
-            .filter(
-                name ->
-                    ProvidersModule.class.getResource("/page/providers/" + name + ".js") != null)
+            .filter(name ->
+                ProvidersModule.class.getResource("/page/providers/" + name + ".js") != null)
             .toList();
     ArrayNode services = Mapper.json().createArrayNode();
     ManagedService.all()
-        .forEach(
-            service ->
-                services
-                    .addArray()
-                    .add(service.controlPlaneKind())
-                    .addObject()
-                    .put("takesPatch", service.takesPatch())
-                    .set("attachedKinds", Mapper.json().valueToTree(service.attachedKinds())));
+        .forEach(service ->
+            services
+                .addArray()
+                .add(service.controlPlaneKind())
+                .addObject()
+                .put("takesPatch", service.takesPatch())
+                .set("attachedKinds", Mapper.json().valueToTree(service.attachedKinds())));
     StringBuilder text = new StringBuilder();
     names.forEach(
         name -> text.append("import " + name + " from \"../providers/" + name + ".js\";\n"));

@@ -17,9 +17,9 @@ final class ReasonsModule {
     ReasonCatalog.entries()
         .forEach(entry -> pairs.addArray().add(entry.reason()).add(entry.fault()));
     return """
-        export const IS_FAULT = new Map(%s);
-        export const FAULT_SUFFIX = "%s";
-        """
+    export const IS_FAULT = new Map(%s);
+    export const FAULT_SUFFIX = "%s";
+    """
         .formatted(pairs, ReasonCatalog.FAULT_SUFFIX)
         .getBytes(UTF_8);
   }

@@ -52,12 +52,10 @@ final class AddonEffects {
     }
     List<ObjectNode> before = view.list(CHART, namespace, "");
     List<ObjectNode> after = new ArrayList<>(before);
-    after.removeIf(
-        chart ->
-            writes.stream()
-                .anyMatch(
-                    write ->
-                        write.kind().equals(CHART) && write.name().equals(Planning.nameOf(chart))));
+    after.removeIf(chart ->
+        writes.stream()
+            .anyMatch(write ->
+                write.kind().equals(CHART) && write.name().equals(Planning.nameOf(chart))));
     written.stream()
         .filter(object -> Planning.kindOf(object).equals(CHART.kind()))
         .forEach(after::add);

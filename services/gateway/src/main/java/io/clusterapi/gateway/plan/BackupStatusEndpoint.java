@@ -50,16 +50,13 @@ public final class BackupStatusEndpoint implements Endpoint {
   Future<BackupStatus> read(User user) {
     return authorization
         .check(user, PERMISSION)
-        .compose(
-            _ ->
-                services
-                    .calls()
-                    .call(
-                        Owner.CONTROLPLANE, BackupStatus.RESOURCE, Mapper.json().createObjectNode())
-                    .map(status -> Mapper.value(status, BackupStatus.class))
-                    .otherwise(
-                        failure ->
-                            BackupStatus.unread(
-                                "cannot query controlplane-svc: " + PlainWords.of(failure))));
+        .compose(_ ->
+            services
+                .calls()
+                .call(Owner.CONTROLPLANE, BackupStatus.RESOURCE, Mapper.json().createObjectNode())
+                .map(status -> Mapper.value(status, BackupStatus.class))
+                .otherwise(failure ->
+                    BackupStatus.unread(
+                        "cannot query controlplane-svc: " + PlainWords.of(failure))));
   }
 }

@@ -244,15 +244,14 @@ final class Checking {
     String kind = reference.path("kind").asText();
     String name = reference.path("name").asText();
     return findProposed(kind, namespace, name)
-        .or(
-            () -> {
-              Optional<ObjectNode> stored =
-                  Kinds.find(reference.path("apiGroup").asText(), kind)
-                      .filter(found -> !found.ofKubernetes())
-                      .flatMap(found -> view.find(found, namespace, name));
-              stored.ifPresent(objects::add);
-              return stored;
-            });
+        .or(() -> {
+          Optional<ObjectNode> stored =
+              Kinds.find(reference.path("apiGroup").asText(), kind)
+                  .filter(found -> !found.ofKubernetes())
+                  .flatMap(found -> view.find(found, namespace, name));
+          stored.ifPresent(objects::add);
+          return stored;
+        });
   }
 
   private Optional<ObjectNode> findProposed(String kind, String inNamespace, String name) {

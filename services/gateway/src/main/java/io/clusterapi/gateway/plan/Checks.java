@@ -69,10 +69,9 @@ public final class Checks implements Endpoint {
     boolean search = request.path("search").asBoolean();
     if (search
         && manifests.stream()
-            .anyMatch(
-                one ->
-                    Planning.kindOf(one).equals("Cluster")
-                        && !CheckRequest.isSearchable(Planning.nameOf(one)))) {
+            .anyMatch(one ->
+                Planning.kindOf(one).equals("Cluster")
+                    && !CheckRequest.isSearchable(Planning.nameOf(one)))) {
       throw ApiFailure.badRequest(
           "the request's field \"search\" is allowed only for a Cluster that clusterctl qualify creates");
     }

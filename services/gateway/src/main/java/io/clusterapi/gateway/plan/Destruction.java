@@ -100,12 +100,10 @@ final class Destruction {
     String uid = cluster.at("/metadata/uid").asText();
     view.list(Kinds.of(EtcdSnapshot.class), namespace, "").stream()
         .map(object -> Mapper.fromTree(object, EtcdSnapshot.class))
-        .filter(
-            snapshot ->
-                !snapshot.isMarkedForDeletion() && Progress.of(snapshot.getStatus()).isReady())
-        .filter(
-            snapshot ->
-                uid.equals(snapshot.getStatus().clusterUID) && snapshot.getStatus().takenAt != null)
+        .filter(snapshot ->
+            !snapshot.isMarkedForDeletion() && Progress.of(snapshot.getStatus()).isReady())
+        .filter(snapshot ->
+            uid.equals(snapshot.getStatus().clusterUID) && snapshot.getStatus().takenAt != null)
         .max(Comparator.comparing(snapshot -> snapshot.getStatus().takenAt))
         .ifPresentOrElse(
             newest ->
@@ -120,12 +118,11 @@ final class Destruction {
 
     cluster.at("/metadata/managedFields").findValuesAsText("manager").stream()
         .filter(GITOPS_MANAGERS::contains)
-        .forEach(
-            manager ->
-                plan.note(
-                    manager
-                        + " manages the Cluster. Remove the Cluster's manifest from Git; otherwise the Cluster"
-                        + " will be recreated, empty, after the deletion."));
+        .forEach(manager ->
+            plan.note(
+                manager
+                    + " manages the Cluster. Remove the Cluster's manifest from Git; otherwise the Cluster"
+                    + " will be recreated, empty, after the deletion."));
     if (Protection.isOn(cluster)) {
       plan.note(
           "The deletion waits while the Cluster has the annotation " + Protection.ANNOTATION + ".");

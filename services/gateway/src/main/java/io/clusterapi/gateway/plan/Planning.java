@@ -179,19 +179,16 @@ final class Planning {
     }
     findReferenced(after.at(template))
         // A pool gets its image by a write to its infrastructure pool.
-        .filter(
-            found ->
-                written.stream()
-                    .noneMatch(
-                        one ->
-                            kindOf(one).equals(kindOf(found)) && nameOf(one).equals(nameOf(found))))
+        .filter(found ->
+            written.stream()
+                .noneMatch(
+                    one -> kindOf(one).equals(kindOf(found)) && nameOf(one).equals(nameOf(found))))
         .filter(found -> ProviderCatalog.findPinnedImage(found).isPresent())
-        .ifPresent(
-            found ->
-                plan.note(
-                    ("%s %s specifies a fixed image, so new Machines would still run the old Kubernetes version."
-                            + " To change the image together with the version, use clusterctl upgrade cluster.")
-                        .formatted(kindOf(found), nameOf(found))));
+        .ifPresent(found ->
+            plan.note(
+                ("%s %s specifies a fixed image, so new Machines would still run the old Kubernetes version."
+                        + " To change the image together with the version, use clusterctl upgrade cluster.")
+                    .formatted(kindOf(found), nameOf(found))));
   }
 
   private void followCluster() {
@@ -212,13 +209,12 @@ final class Planning {
     }
     if (deletesCluster || requested) {
       new Destruction(view, cluster, plan).steps().forEach(this::runIfReadable);
-      runIfReadable(
-          () ->
-              view.list(
-                      Kinds.of(MachinePool.class),
-                      namespace,
-                      Groups.CLUSTER_NAME_LABEL + "=" + clusterName)
-                  .forEach(pool -> addDeletion(pool, "its Cluster is deleted")));
+      runIfReadable(() ->
+          view.list(
+                  Kinds.of(MachinePool.class),
+                  namespace,
+                  Groups.CLUSTER_NAME_LABEL + "=" + clusterName)
+              .forEach(pool -> addDeletion(pool, "its Cluster is deleted")));
       findParts(cluster).forEach(part -> addDeletion(part, "its Cluster is deleted"));
       findReferenced(cluster.at("/spec/infrastructureRef"))
           .ifPresent(part -> addDeletion(part, "its Cluster is deleted"));
@@ -256,10 +252,9 @@ final class Planning {
 
   private boolean isDeletionRequested(ObjectNode cluster) {
     return written.stream()
-        .anyMatch(
-            object ->
-                kindOf(object).equals("DeletionRequest")
-                    && object.at("/spec/clusterUID").equals(cluster.at("/metadata/uid")));
+        .anyMatch(object ->
+            kindOf(object).equals("DeletionRequest")
+                && object.at("/spec/clusterUID").equals(cluster.at("/metadata/uid")));
   }
 
   private void followTopology(ObjectNode cluster) {
@@ -299,15 +294,14 @@ final class Planning {
     describeVersions("The workers upgrade", upgrade.plans().workers());
     upgrade
         .workers()
-        .forEach(
-            (name, step) -> {
-              if (step.waits()) {
-                plan.note(
-                    ("An annotation in the Cluster's topology postpones the upgrade of worker group %s, which"
-                            + " stays at version %s.")
-                        .formatted(name, step.version()));
-              }
-            });
+        .forEach((name, step) -> {
+          if (step.waits()) {
+            plan.note(
+                ("An annotation in the Cluster's topology postpones the upgrade of worker group %s, which"
+                        + " stays at version %s.")
+                    .formatted(name, step.version()));
+          }
+        });
   }
 
   private void describeVersions(String subject, List<String> versions) {

@@ -71,11 +71,9 @@ record ProposedWrite(String method, Kind kind, String version, String name, Json
     Kind kind =
         Kinds.findByApiVersion(apiVersion, type.path("kind").asText())
             .filter(found -> found.namespaced() && !found.ofKubernetes())
-            .orElseThrow(
-                () ->
-                    ApiFailure.badRequest(
-                        field
-                            + ": expected the apiVersion and kind of a namespaced Cluster API kind"));
+            .orElseThrow(() ->
+                ApiFailure.badRequest(
+                    field + ": expected the apiVersion and kind of a namespaced Cluster API kind"));
     String version = apiVersion.substring(apiVersion.indexOf('/') + 1);
     // The owner judges the name of a new object, and reports it at its field.
     if (!method.equals("POST")) {

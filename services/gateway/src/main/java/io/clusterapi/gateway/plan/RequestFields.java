@@ -12,12 +12,11 @@ final class RequestFields {
   static void requireKnown(JsonNode body, Set<String> fields) {
     String known = String.join(", ", new TreeSet<>(fields));
     require(body.isObject(), "the body", "an object with the fields " + known);
-    body.forEachEntry(
-        (name, _) ->
-            require(
-                fields.contains(name),
-                name.substring(0, Math.min(name.length(), 100)),
-                "one of the fields " + known));
+    body.forEachEntry((name, _) ->
+        require(
+            fields.contains(name),
+            name.substring(0, Math.min(name.length(), 100)),
+            "one of the fields " + known));
   }
 
   static void require(boolean valid, String field, String expected) {

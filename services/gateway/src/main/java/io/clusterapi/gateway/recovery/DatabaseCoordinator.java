@@ -76,14 +76,13 @@ public class DatabaseCoordinator {
 
   private static Answers collect(Map<String, Future<DatabaseState>> asked) {
     Answers answers = new Answers(new TreeMap<>(), new TreeSet<>());
-    asked.forEach(
-        (name, answer) -> {
-          if (answer.failed()) {
-            answers.silent().add(name);
-          } else {
-            answers.states().put(name, answer.result());
-          }
-        });
+    asked.forEach((name, answer) -> {
+      if (answer.failed()) {
+        answers.silent().add(name);
+      } else {
+        answers.states().put(name, answer.result());
+      }
+    });
     return answers;
   }
 
@@ -92,11 +91,10 @@ public class DatabaseCoordinator {
             client.waiting(DatabaseState.WATCH.plusSeconds(10).toMillis()),
             service,
             new DatabaseOrder(Step.Watch, "", Map.of(), seen))
-        .onSuccess(
-            state -> {
-              coordinate();
-              later(BETWEEN_WATCHES, () -> watch(service, state));
-            })
+        .onSuccess(state -> {
+          coordinate();
+          later(BETWEEN_WATCHES, () -> watch(service, state));
+        })
         .onFailure(_ -> later(RETRY, () -> watch(service, null)));
   }
 
@@ -134,11 +132,10 @@ public class DatabaseCoordinator {
                 .filter(one -> orders.containsKey(one.service()))
                 .map(one -> call(client, one, orders.get(one.service())))
                 .toList())
-        .compose(
-            _ ->
-                silent.isEmpty()
-                    ? Future.succeededFuture()
-                    : Future.failedFuture("no answer from " + silent.keySet()));
+        .compose(_ ->
+            silent.isEmpty()
+                ? Future.succeededFuture()
+                : Future.failedFuture("no answer from " + silent.keySet()));
   }
 
   private void later(Duration pause, Runnable work) {
@@ -155,14 +152,13 @@ public class DatabaseCoordinator {
             InternalCall.PATH + DatabaseState.CALL,
             Map.of("Content-Type", "application/json"),
             Mapper.toBytes(Mapper.valueToTree(order)))
-        .compose(
-            reply -> {
-              if (!reply.ok()) {
-                return Future.failedFuture("it answered with HTTP status " + reply.code());
-              }
-              DatabaseState state = Mapper.value(reply.body(), DatabaseState.class);
-              lastKnown.put(service.service(), state);
-              return Future.succeededFuture(state);
-            });
+        .compose(reply -> {
+          if (!reply.ok()) {
+            return Future.failedFuture("it answered with HTTP status " + reply.code());
+          }
+          DatabaseState state = Mapper.value(reply.body(), DatabaseState.class);
+          lastKnown.put(service.service(), state);
+          return Future.succeededFuture(state);
+        });
   }
 }

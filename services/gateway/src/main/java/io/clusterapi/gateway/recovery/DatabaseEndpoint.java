@@ -51,21 +51,19 @@ public final class DatabaseEndpoint implements Endpoint {
     Right right =
         new Right(
             step == Step.Read ? "create" : "start", path.group(), path.resource(), "", "", "");
-    Future<Answers> answers =
-        authorization.check(user, right).compose(_ -> coordinator.readAll());
+    Future<Answers> answers = authorization.check(user, right).compose(_ -> coordinator.readAll());
     if (step != Step.Read) {
       answers =
           answers
               .map(before -> plan(step, before))
               .compose(order -> coordinator.askAll(_ -> order))
-              .andThen(
-                  done ->
-                      accessLog.record(
-                          user,
-                          right,
-                          done.cause() instanceof ApiFailure failure
-                              ? failure.code()
-                              : done.succeeded() ? 200 : 500));
+              .andThen(done ->
+                  accessLog.record(
+                      user,
+                      right,
+                      done.cause() instanceof ApiFailure failure
+                          ? failure.code()
+                          : done.succeeded() ? 200 : 500));
     }
     return answers.map(DatabaseEndpoint::summarize);
   }
@@ -77,11 +75,10 @@ public final class DatabaseEndpoint implements Endpoint {
     return STEPS.stream()
         .filter(step -> request.size() == 1 && step.name().equals(request.path("step").asText()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                ApiFailure.badRequest(
-                    "expected a request body whose only field is step, with one of the values %s; found other content"
-                        .formatted(STEPS)));
+        .orElseThrow(() ->
+            ApiFailure.badRequest(
+                "expected a request body whose only field is step, with one of the values %s; found other content"
+                    .formatted(STEPS)));
   }
 
   private static DatabaseOrder plan(Step step, Answers before) {
@@ -115,12 +112,11 @@ public final class DatabaseEndpoint implements Endpoint {
     ObjectNode services = summary.putObject("services");
     answers
         .states()
-        .forEach(
-            (name, state) ->
-                services
-                    .putObject(name)
-                    .put("phase", state.phase().name())
-                    .put("finding", state.finding()));
+        .forEach((name, state) ->
+            services
+                .putObject(name)
+                .put("phase", state.phase().name())
+                .put("finding", state.finding()));
     answers.silent().forEach(name -> services.putObject(name).put("phase", "NoAnswer"));
     return new Answer(200, summary);
   }

@@ -91,14 +91,13 @@ public class RecoveryCoordinator {
 
   private static Answers collect(Map<String, Future<RecoveryState>> asked) {
     Answers answers = new Answers(new TreeMap<>(), new TreeSet<>());
-    asked.forEach(
-        (name, answer) -> {
-          if (answer.failed()) {
-            answers.silent().add(name);
-          } else {
-            answers.states().put(name, answer.result());
-          }
-        });
+    asked.forEach((name, answer) -> {
+      if (answer.failed()) {
+        answers.silent().add(name);
+      } else {
+        answers.states().put(name, answer.result());
+      }
+    });
     return answers;
   }
 
@@ -124,18 +123,16 @@ public class RecoveryCoordinator {
 
   private void step(Optional<RecoveryState> order, Promise<Void> finished) {
     askAll(order)
-        .onSuccess(
-            answers -> {
-              Optional<RecoveryState> next =
-                  RecoveryOrders.next(answers.states(), answers.silent());
-              if (next.isEmpty()) {
-                finished.complete();
-              } else if (next.equals(order)) {
-                later(STEP, () -> step(next, finished));
-              } else {
-                step(next, finished);
-              }
-            });
+        .onSuccess(answers -> {
+          Optional<RecoveryState> next = RecoveryOrders.next(answers.states(), answers.silent());
+          if (next.isEmpty()) {
+            finished.complete();
+          } else if (next.equals(order)) {
+            later(STEP, () -> step(next, finished));
+          } else {
+            step(next, finished);
+          }
+        });
   }
 
   private void later(Duration pause, Runnable work) {

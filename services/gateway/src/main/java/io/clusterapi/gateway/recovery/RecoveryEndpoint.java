@@ -50,14 +50,13 @@ public final class RecoveryEndpoint implements Endpoint {
       answers =
           answers
               .compose(this::start)
-              .andThen(
-                  done ->
-                      accessLog.record(
-                          user,
-                          right,
-                          done.cause() instanceof ApiFailure failure
-                              ? failure.code()
-                              : done.succeeded() ? 200 : 500));
+              .andThen(done ->
+                  accessLog.record(
+                      user,
+                      right,
+                      done.cause() instanceof ApiFailure failure
+                          ? failure.code()
+                          : done.succeeded() ? 200 : 500));
     }
     return answers.map(RecoveryEndpoint::summarize);
   }
@@ -81,14 +80,13 @@ public final class RecoveryEndpoint implements Endpoint {
     }
     return coordinator
         .askAll(Optional.of(RecoveryOrders.begin(before.states().values())))
-        .compose(
-            after ->
-                after.states().isEmpty()
-                    ? Future.failedFuture(
-                        ApiFailure.unavailable(
-                            5,
-                            "no service has confirmed that the rebuild of the Kafka topics has started; try again"))
-                    : Future.succeededFuture(after));
+        .compose(after ->
+            after.states().isEmpty()
+                ? Future.failedFuture(
+                    ApiFailure.unavailable(
+                        5,
+                        "no service has confirmed that the rebuild of the Kafka topics has started; try again"))
+                : Future.succeededFuture(after));
   }
 
   private static Answer summarize(Answers answers) {
@@ -100,12 +98,11 @@ public final class RecoveryEndpoint implements Endpoint {
     ObjectNode services = summary.putObject("services");
     answers
         .states()
-        .forEach(
-            (name, state) ->
-                services
-                    .putObject(name)
-                    .put("phase", state.phase().name())
-                    .put("round", state.round()));
+        .forEach((name, state) ->
+            services
+                .putObject(name)
+                .put("phase", state.phase().name())
+                .put("round", state.round()));
     answers.silent().forEach(name -> services.putObject(name).put("phase", "NoAnswer"));
     return new Answer(200, summary);
   }

@@ -72,11 +72,10 @@ public final class AccessRights implements UserReview {
       return allows
           .apply(user, assume)
           .compose(allowed -> allowed ? Future.succeededFuture(true) : allows.apply(user, readKey))
-          .compose(
-              allowed ->
-                  allowed
-                      ? Future.succeededFuture()
-                      : Future.failedFuture(change.forbid(explain(assume, user))));
+          .compose(allowed ->
+              allowed
+                  ? Future.succeededFuture()
+                  : Future.failedFuture(change.forbid(explain(assume, user))));
     }
   }
 

@@ -144,11 +144,8 @@ public final class OperationRights implements UserReview {
         answers.add(
             allows
                 .apply(write.user(), right)
-                .map(
-                    allowed ->
-                        allowed
-                            ? Optional.empty()
-                            : Optional.of(explain(power, right, write.user()))));
+                .map(allowed ->
+                    allowed ? Optional.empty() : Optional.of(explain(power, right, write.user()))));
       }
     }
     return Future.all(answers)
@@ -233,11 +230,10 @@ public final class OperationRights implements UserReview {
                   + " needs the same permissions as the spec: "
               : "";
       return findRefusal(change.call(), findReach(change.object().path("spec")))
-          .compose(
-              refusal ->
-                  refusal.isEmpty()
-                      ? Future.succeededFuture()
-                      : Future.failedFuture(change.forbid(cause + refusal.get())));
+          .compose(refusal ->
+              refusal.isEmpty()
+                  ? Future.succeededFuture()
+                  : Future.failedFuture(change.forbid(cause + refusal.get())));
     }
   }
 }

@@ -74,11 +74,10 @@ public final class PoolRights implements UserReview {
     return Stream.concat(
             Stream.of(spec.path("poolRef")),
             spec.findValues("addressesFromPools").stream().flatMap(JsonNode::valueStream))
-        .flatMap(
-            pool ->
-                Kinds.find(pool.path("apiGroup").asText(), pool.path("kind").asText())
-                    .map(kind -> toRight(kind, write, pool.path("name").asText()))
-                    .stream())
+        .flatMap(pool ->
+            Kinds.find(pool.path("apiGroup").asText(), pool.path("kind").asText())
+                .map(kind -> toRight(kind, write, pool.path("name").asText()))
+                .stream())
         .collect(Collectors.toSet());
   }
 
@@ -108,14 +107,13 @@ public final class PoolRights implements UserReview {
       User user = change.call().user();
       return authorization
           .allows(user, right)
-          .compose(
-              allowed ->
-                  allowed
-                      ? Future.succeededFuture()
-                      : Future.failedFuture(
-                          change.forbid(
-                              "spec refers to the address pool %s, but %s; grant the user that permission on the pool"
-                                  .formatted(right.name(), right.refusal(user)))));
+          .compose(allowed ->
+              allowed
+                  ? Future.succeededFuture()
+                  : Future.failedFuture(
+                      change.forbid(
+                          "spec refers to the address pool %s, but %s; grant the user that permission on the pool"
+                              .formatted(right.name(), right.refusal(user)))));
     }
   }
 }

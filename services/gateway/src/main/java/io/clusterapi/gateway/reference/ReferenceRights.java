@@ -50,12 +50,11 @@ public final class ReferenceRights implements UserReview {
         namesInSpec && ProviderCatalog.of(kind.owner()).isPresent() ? "" : write.namespace();
     return authorization
         .allows(write.user(), Source.secret(namespace, "").rightToRead())
-        .compose(
-            secrets ->
-                secrets && kind.kind().equals("ClusterResourceSet")
-                    ? authorization.allows(
-                        write.user(), new Source(Source.CONFIG_MAP, namespace, "").rightToRead())
-                    : Future.succeededFuture(secrets))
+        .compose(secrets ->
+            secrets && kind.kind().equals("ClusterResourceSet")
+                ? authorization.allows(
+                    write.user(), new Source(Source.CONFIG_MAP, namespace, "").rightToRead())
+                : Future.succeededFuture(secrets))
         .map(all -> all ? Optional.empty() : Optional.of(new Review()));
   }
 
@@ -70,8 +69,7 @@ public final class ReferenceRights implements UserReview {
     if (kind.group().equals(Groups.BOOTSTRAP) && !kind.kind().endsWith("Template")) {
       return Optional.of("/status/dataSecretName");
     }
-    return Optional.of("/spec/bootstrap/dataSecretName")
-        .filter(_ -> kind.kind().equals("Machine"));
+    return Optional.of("/spec/bootstrap/dataSecretName").filter(_ -> kind.kind().equals("Machine"));
   }
 
   private final class Review implements WriteReview {
@@ -93,11 +91,10 @@ public final class ReferenceRights implements UserReview {
       findManagedField(kind)
           .filter(field -> !object.at(field).equals(old.at(field)))
           .filter(field -> !object.at(field).asText().isEmpty())
-          .ifPresent(
-              field ->
-                  fields.put(
-                      Source.secret(change.call().namespace(), object.at(field).asText()),
-                      field.substring(1).replace('/', '.').replace("~1", "/")));
+          .ifPresent(field ->
+              fields.put(
+                  Source.secret(change.call().namespace(), object.at(field).asText()),
+                  field.substring(1).replace('/', '.').replace("~1", "/")));
       if (fields.size() > MAX_REFERENCES) {
         return Future.failedFuture(
             change.forbid(
@@ -121,14 +118,13 @@ public final class ReferenceRights implements UserReview {
                   + " file (capi.gateway.roles-file)";
       return authorization
           .allows(user, right)
-          .compose(
-              allowed ->
-                  allowed
-                      ? Future.succeededFuture()
-                      : Future.failedFuture(
-                          change.forbid(
-                              "%s refers to %s, but %s; the user needs %s"
-                                  .formatted(field, source, right.refusal(user), remedy))));
+          .compose(allowed ->
+              allowed
+                  ? Future.succeededFuture()
+                  : Future.failedFuture(
+                      change.forbid(
+                          "%s refers to %s, but %s; the user needs %s"
+                              .formatted(field, source, right.refusal(user), remedy))));
     }
 
     /** The object in the storage version, without its replicas. */

@@ -18,12 +18,11 @@ class ExpectedServices {
   ExpectedServices(Config config, MeterRegistry metrics) {
     Stream.concat(Owner.values().stream(), Stream.of(Owner.BRIDGE))
         .filter(owner -> config.getOptionalValue(Owners.key(owner), String.class).isPresent())
-        .forEach(
-            owner ->
-                Gauge.builder("capi.service.expected", () -> 1)
-                    .description(
-                        "Always 1, with one series for each service whose URL is configured in the gateway")
-                    .tag("deployment", owner.service())
-                    .register(metrics));
+        .forEach(owner ->
+            Gauge.builder("capi.service.expected", () -> 1)
+                .description(
+                    "Always 1, with one series for each service whose URL is configured in the gateway")
+                .tag("deployment", owner.service())
+                .register(metrics));
   }
 }

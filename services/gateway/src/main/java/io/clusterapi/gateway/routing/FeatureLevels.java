@@ -74,14 +74,13 @@ public final class FeatureLevels implements Endpoint {
     return authorization
         .check(user, right)
         .compose(_ -> set(request.get("level"), request.path("force").asBoolean()))
-        .andThen(
-            done ->
-                accessLog.record(
-                    user,
-                    right,
-                    done.cause() instanceof ApiFailure refusal
-                        ? refusal.code()
-                        : done.succeeded() ? 200 : 500));
+        .andThen(done ->
+            accessLog.record(
+                user,
+                right,
+                done.cause() instanceof ApiFailure refusal
+                    ? refusal.code()
+                    : done.succeeded() ? 200 : 500));
   }
 
   private Future<Answer> set(JsonNode wanted, boolean force) {
@@ -98,14 +97,13 @@ public final class FeatureLevels implements Endpoint {
     }
     int level = wanted.asInt();
     return askAll(Mapper.json().createObjectNode().put("usersAbove", level))
-        .compose(
-            services -> {
-              refuseOlderProcesses(services, level);
-              if (!force) {
-                refuseLowering(services, level);
-              }
-              return askAll(Mapper.json().createObjectNode().put("set", level));
-            })
+        .compose(services -> {
+          refuseOlderProcesses(services, level);
+          if (!force) {
+            refuseLowering(services, level);
+          }
+          return askAll(Mapper.json().createObjectNode().put("set", level));
+        })
         .map(this::summarize);
   }
 
@@ -147,12 +145,11 @@ public final class FeatureLevels implements Endpoint {
     owners.forEach(
         owner -> asked.put(owner.name().toLowerCase(Locale.ROOT), call.apply(owner, request)));
     return Future.all(List.copyOf(asked.values()))
-        .map(
-            _ -> {
-              Map<String, ObjectNode> answers = new LinkedHashMap<>();
-              asked.forEach((name, answer) -> answers.put(name, answer.result()));
-              return answers;
-            });
+        .map(_ -> {
+          Map<String, ObjectNode> answers = new LinkedHashMap<>();
+          asked.forEach((name, answer) -> answers.put(name, answer.result()));
+          return answers;
+        });
   }
 
   /** The plane has the lowest level of its services. */
@@ -160,9 +157,8 @@ public final class FeatureLevels implements Endpoint {
     ObjectNode summary = Mapper.json().createObjectNode();
     summary.put("level", findLowest(services, "level"));
     summary.put("highest", Math.min(newest, findLowest(services, "highest")));
-    services.forEach(
-        (name, service) ->
-            summary.withObjectProperty("services").set(name, service.without("users")));
+    services.forEach((name, service) ->
+        summary.withObjectProperty("services").set(name, service.without("users")));
     return new Answer(200, summary);
   }
 

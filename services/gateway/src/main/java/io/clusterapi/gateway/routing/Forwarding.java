@@ -163,8 +163,7 @@ public final class Forwarding {
   private Future<Void> probe(Owner owner, Duration limit) {
     Future<Void> found = Future.failedFuture("no address was tried");
     for (URI url : owners.replicas(owner)) {
-      found =
-          found.recover(_ -> probe(url, limit).onSuccess(_ -> owners.choose(owner, url)));
+      found = found.recover(_ -> probe(url, limit).onSuccess(_ -> owners.choose(owner, url)));
     }
     return found.onFailure(_ -> outages.recordFailure(owner));
   }
@@ -176,12 +175,11 @@ public final class Forwarding {
             .setTimeout(limit.toMillis())
             .putHeader("Authorization", token.authorization());
     return WholeAnswer.of(requests, options, null)
-        .compose(
-            answer ->
-                answer.code() == 503 && answer.response().getHeader("Retry-After") != null
-                    ? Future.failedFuture(
-                        "the service has no process that can handle requests right now")
-                    : Future.succeededFuture());
+        .compose(answer ->
+            answer.code() == 503 && answer.response().getHeader("Retry-After") != null
+                ? Future.failedFuture(
+                    "the service has no process that can handle requests right now")
+                : Future.succeededFuture());
   }
 
   /** Records that an address of an owner did not answer, and returns the 503 for this user. */
@@ -247,21 +245,17 @@ public final class Forwarding {
     Future<HttpClientRequest> connected = requests.request(options);
     return connected
         .compose(request -> WholeAnswer.of(request, body))
-        .map(
-            whole -> {
-              Answer answer =
-                  Answer.parse(
-                      whole.code(), whole.body().getBytes(), readWarnings(whole.response()));
-              if (!recordAnswer(owner, whole.code(), call.user())
-                  && answer.body().path("details") instanceof ObjectNode details) {
-                details.remove("retryAfterSeconds");
-              }
-              return answer;
-            })
-        .otherwise(
-            _ ->
-                Answer.of(
-                    recordUnanswered(owner, url, call.user(), write && connected.succeeded())));
+        .map(whole -> {
+          Answer answer =
+              Answer.parse(whole.code(), whole.body().getBytes(), readWarnings(whole.response()));
+          if (!recordAnswer(owner, whole.code(), call.user())
+              && answer.body().path("details") instanceof ObjectNode details) {
+            details.remove("retryAfterSeconds");
+          }
+          return answer;
+        })
+        .otherwise(_ ->
+            Answer.of(recordUnanswered(owner, url, call.user(), write && connected.succeeded())));
   }
 
   /**
@@ -299,44 +293,39 @@ public final class Forwarding {
     HttpServerResponse response = request.response();
     watches
         .request(options)
-        .compose(
-            upstream -> {
-              response.closeHandler(_ -> upstream.reset());
-              response.exceptionHandler(_ -> upstream.reset());
-              return upstream.send();
-            })
-        .onSuccess(
-            answer -> {
-              if (!recordAnswer(kind.owner(), answer.statusCode(), user)) {
-                answer.headers().remove("Retry-After");
-              }
-              new RelayedWatch(answer, response, newPace(request)).start(openWatches);
-            })
-        .onFailure(
-            _ -> {
-              if (!response.closed()) {
-                ResponseWriter.failure(
-                    response, Representation.JSON, recordUnreachable(kind.owner(), url, user));
-              }
-            });
+        .compose(upstream -> {
+          response.closeHandler(_ -> upstream.reset());
+          response.exceptionHandler(_ -> upstream.reset());
+          return upstream.send();
+        })
+        .onSuccess(answer -> {
+          if (!recordAnswer(kind.owner(), answer.statusCode(), user)) {
+            answer.headers().remove("Retry-After");
+          }
+          new RelayedWatch(answer, response, newPace(request)).start(openWatches);
+        })
+        .onFailure(_ -> {
+          if (!response.closed()) {
+            ResponseWriter.failure(
+                response, Representation.JSON, recordUnreachable(kind.owner(), url, user));
+          }
+        });
   }
 
   /** Forwards a watch over a WebSocket. A refusal of the owner is a plain answer. */
   public void forwardSocketWatch(HttpServerRequest request, Kind kind, User user) {
     request.pause();
     openWatch(kind.owner(), request.uri(), user, ApiCall.JSON)
-        .onSuccess(
-            answer -> {
-              if (answer.statusCode() == 200) {
-                new SocketWatch(vertx, request, answer, watcherTimeout).start(openWatches);
-              } else {
-                request.resume();
-                new RelayedWatch(answer, request.response(), newPace(request)).start(openWatches);
-                answer.resume();
-              }
-            })
-        .onFailure(
-            _ -> Failures.answer(request, outages.recordUnreachable(kind.owner(), user)));
+        .onSuccess(answer -> {
+          if (answer.statusCode() == 200) {
+            new SocketWatch(vertx, request, answer, watcherTimeout).start(openWatches);
+          } else {
+            request.resume();
+            new RelayedWatch(answer, request.response(), newPace(request)).start(openWatches);
+            answer.resume();
+          }
+        })
+        .onFailure(_ -> Failures.answer(request, outages.recordUnreachable(kind.owner(), user)));
   }
 
   /**
@@ -346,14 +335,13 @@ public final class Forwarding {
    */
   public Future<HttpClientResponse> openWatch(Owner owner, String address, User user) {
     return openWatch(owner, address, user, ApiCall.JSON)
-        .compose(
-            answer -> {
-              if (answer.statusCode() != 200) {
-                answer.request().reset();
-                return Future.failedFuture(owner + " answered " + answer.statusCode());
-              }
-              return Future.succeededFuture(answer);
-            });
+        .compose(answer -> {
+          if (answer.statusCode() != 200) {
+            answer.request().reset();
+            return Future.failedFuture(owner + " answered " + answer.statusCode());
+          }
+          return Future.succeededFuture(answer);
+        });
   }
 
   /** Opens a watch in a media type, and returns the paused response with any status code. */
@@ -430,25 +418,23 @@ public final class Forwarding {
       identify(context.request().headers(), user);
       return context
           .sendRequest()
-          .map(
-              response -> {
-                if (!recordAnswer(owner, response.getStatusCode(), user)) {
-                  response.headers().remove("Retry-After");
-                }
-                return response;
-              })
-          .otherwise(
-              failure -> {
-                LOG.debugf("%s does not answer: %s", owner, failure.getMessage());
-                ApiFailure status = recordUnanswered(owner, url, user, writeHasLeft);
-                ProxyResponse response = context.request().response();
-                response.setStatusCode(status.code());
-                response.putHeader("Content-Type", ApiCall.JSON);
-                if (status.retryAfter() > 0) {
-                  response.putHeader("Retry-After", Integer.toString(status.retryAfter()));
-                }
-                return response.setBody(Body.body(Buffer.buffer(Mapper.toBytes(status.status()))));
-              });
+          .map(response -> {
+            if (!recordAnswer(owner, response.getStatusCode(), user)) {
+              response.headers().remove("Retry-After");
+            }
+            return response;
+          })
+          .otherwise(failure -> {
+            LOG.debugf("%s does not answer: %s", owner, failure.getMessage());
+            ApiFailure status = recordUnanswered(owner, url, user, writeHasLeft);
+            ProxyResponse response = context.request().response();
+            response.setStatusCode(status.code());
+            response.putHeader("Content-Type", ApiCall.JSON);
+            if (status.retryAfter() > 0) {
+              response.putHeader("Retry-After", Integer.toString(status.retryAfter()));
+            }
+            return response.setBody(Body.body(Buffer.buffer(Mapper.toBytes(status.status()))));
+          });
     }
   }
 }

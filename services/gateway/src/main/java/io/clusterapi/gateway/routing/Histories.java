@@ -51,27 +51,24 @@ public final class Histories {
     Right right = Right.of(method, path, query);
     return authorization
         .check(user, right)
-        .compose(
-            _ ->
-                authorization.check(
-                    user, rightOn(CLUSTER, right.verb(), right.namespace(), right.name())))
-        .compose(
-            _ ->
-                right.verb().equals("list")
-                    ? Future.succeededFuture(List.of(CLUSTER))
-                    : findReadableKinds(user, right.namespace()));
+        .compose(_ ->
+            authorization.check(
+                user, rightOn(CLUSTER, right.verb(), right.namespace(), right.name())))
+        .compose(_ ->
+            right.verb().equals("list")
+                ? Future.succeededFuture(List.of(CLUSTER))
+                : findReadableKinds(user, right.namespace()));
   }
 
   /** Fails unless the user may still read the history, with all kinds that it shows. */
   public Future<Void> confirm(
       ApiPath path, Map<String, String> query, User user, List<Kind> shown) {
     return authorize("GET", path, query, user)
-        .compose(
-            readable ->
-                readable.containsAll(shown)
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(
-                        "the user no longer has permission to read every kind of object that this cluster's history shows"));
+        .compose(readable ->
+            readable.containsAll(shown)
+                ? Future.succeededFuture()
+                : Future.failedFuture(
+                    "the user no longer has permission to read every kind of object that this cluster's history shows"));
   }
 
   public void forward(
@@ -95,16 +92,15 @@ public final class Histories {
             .map(kind -> authorization.allows(user, rightOn(kind, "list", namespace, "")))
             .toList();
     return Future.all(answers)
-        .map(
-            _ -> {
-              List<Kind> readable = new ArrayList<>(List.of(CLUSTER));
-              for (int i = 0; i < parts.size(); i++) {
-                if (answers.get(i).result()) {
-                  readable.add(parts.get(i));
-                }
-              }
-              return readable;
-            });
+        .map(_ -> {
+          List<Kind> readable = new ArrayList<>(List.of(CLUSTER));
+          for (int i = 0; i < parts.size(); i++) {
+            if (answers.get(i).result()) {
+              readable.add(parts.get(i));
+            }
+          }
+          return readable;
+        });
   }
 
   private static Right rightOn(Kind kind, String verb, String namespace, String name) {

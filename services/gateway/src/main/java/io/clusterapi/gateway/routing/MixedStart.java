@@ -49,14 +49,13 @@ class MixedStart {
   static List<String> findOlder(Collection<Owner> owners, Function<Owner, Future<ObjectNode>> ask) {
     var answers =
         owners.stream()
-            .map(
-                owner ->
-                    ask.apply(owner)
-                        .map(answer -> answer.path("build").asInt() < Builds.OLDEST_PEER)
-                        .otherwise(false)
-                        .map(older -> Optional.of(owner.service()).filter(_ -> older))
-                        .toCompletionStage()
-                        .toCompletableFuture())
+            .map(owner ->
+                ask.apply(owner)
+                    .map(answer -> answer.path("build").asInt() < Builds.OLDEST_PEER)
+                    .otherwise(false)
+                    .map(older -> Optional.of(owner.service()).filter(_ -> older))
+                    .toCompletionStage()
+                    .toCompletableFuture())
             .toList();
     return answers.stream().flatMap(answer -> answer.join().stream()).toList();
   }

@@ -78,20 +78,18 @@ public final class MoveSteps {
     Stream.concat(
             step.path("entries").valueStream(),
             step.path("items").valueStream().map(item -> item.path("entry")))
-        .forEach(
-            entry ->
-                Kinds.findByArgument(entry.path("kind").asText())
-                    .filter(AccessKinds.ALL::contains)
-                    .ifPresent(
-                        kind -> {
-                          throw ApiFailure.forbidden(
-                              kind.group(),
-                              kind.plural(),
-                              entry.path("name").asText(),
-                              ("only a member of %s may restore ServiceAccounts and RBAC"
-                                      + " objects; run the command as such a user")
-                                  .formatted(User.ADMINS));
-                        }));
+        .forEach(entry ->
+            Kinds.findByArgument(entry.path("kind").asText())
+                .filter(AccessKinds.ALL::contains)
+                .ifPresent(kind -> {
+                  throw ApiFailure.forbidden(
+                      kind.group(),
+                      kind.plural(),
+                      entry.path("name").asText(),
+                      ("only a member of %s may restore ServiceAccounts and RBAC"
+                              + " objects; run the command as such a user")
+                          .formatted(User.ADMINS));
+                }));
     // The service gets exactly the fields that were checked.
     return Mapper.toBytes(step);
   }
@@ -105,9 +103,8 @@ public final class MoveSteps {
 
   private Owner findService(ApiPath path) {
     return owners.present().stream()
-        .filter(
-            owner ->
-                owner.name().equalsIgnoreCase(path.name()) && path.subresource().matches("[a-z]+"))
+        .filter(owner ->
+            owner.name().equalsIgnoreCase(path.name()) && path.subresource().matches("[a-z]+"))
         .findFirst()
         .orElseThrow(ApiFailure::noSuchResource);
   }

@@ -32,26 +32,24 @@ public final class OwnerClient {
             owner ->
                 Optional.of(owner)
                     .filter(owners.present()::contains)
-                    .map(
-                        present ->
-                            owners.replicas(present).stream()
-                                .map(url -> url.getScheme() + "://" + url.getRawAuthority())
-                                .collect(Collectors.joining(","))),
+                    .map(present ->
+                        owners.replicas(present).stream()
+                            .map(url -> url.getScheme() + "://" + url.getRawAuthority())
+                            .collect(Collectors.joining(","))),
             () -> token);
   }
 
   /** The namespaces in which a service holds objects; fails if the service does not answer. */
   public Future<Set<String>> namespacesInUse(Owner owner) {
     return send(owner, HttpMethod.GET, "/internal/v1/namespaces", null, null, "gateway")
-        .compose(
-            reply -> {
-              if (!reply.ok()) {
-                return Future.failedFuture(owner + " answered " + reply.code());
-              }
-              Set<String> names = new TreeSet<>();
-              reply.body().path("namespaces").forEach(name -> names.add(name.asText()));
-              return Future.succeededFuture(names);
-            });
+        .compose(reply -> {
+          if (!reply.ok()) {
+            return Future.failedFuture(owner + " answered " + reply.code());
+          }
+          Set<String> names = new TreeSet<>();
+          reply.body().path("namespaces").forEach(name -> names.add(name.asText()));
+          return Future.succeededFuture(names);
+        });
   }
 
   /** Makes an {@link InternalCall}; fails with 503 if the service gives no result. */
@@ -63,11 +61,10 @@ public final class OwnerClient {
             ApiCall.JSON,
             Mapper.toBytes(request),
             "gateway")
-        .compose(
-            answer ->
-                answer.ok()
-                    ? Future.succeededFuture(answer.body())
-                    : Future.failedFuture(Outages.passOn(answer)));
+        .compose(answer ->
+            answer.ok()
+                ? Future.succeededFuture(answer.body())
+                : Future.failedFuture(Outages.passOn(answer)));
   }
 
   /**

@@ -125,11 +125,10 @@ public final class OwnerWatch {
     ended
         .future()
         .onFailure(_ -> response.request().reset())
-        .onComplete(
-            _ -> {
-              vertx.cancelTimer(timer);
-              reconnect();
-            });
+        .onComplete(_ -> {
+          vertx.cancelTimer(timer);
+          reconnect();
+        });
     response.exceptionHandler(_ -> ended.tryComplete());
     response.endHandler(_ -> ended.tryComplete());
     if (response.statusCode() == 200) {

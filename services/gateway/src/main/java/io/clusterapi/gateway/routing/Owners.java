@@ -31,16 +31,12 @@ public final class Owners {
    *     https://host:port}
    */
   public Owners(Map<Owner, String> configured) {
-    configured.forEach(
-        (owner, text) -> {
-          List<URI> all =
-              Stream.of(text.split(",", -1))
-                  .map(url -> parse(owner, url.strip()))
-                  .distinct()
-                  .toList();
-          urls.put(owner, all);
-          chosen.put(owner, all.getFirst());
-        });
+    configured.forEach((owner, text) -> {
+      List<URI> all =
+          Stream.of(text.split(",", -1)).map(url -> parse(owner, url.strip())).distinct().toList();
+      urls.put(owner, all);
+      chosen.put(owner, all.getFirst());
+    });
   }
 
   private static URI parse(Owner owner, String text) {

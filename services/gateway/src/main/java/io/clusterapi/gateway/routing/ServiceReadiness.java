@@ -58,15 +58,14 @@ class ServiceReadiness implements HealthCheck {
             .setURI("/q/health/ready")
             .setTimeout(TIMEOUT_MILLIS);
     WholeAnswer.of(client, options, null)
-        .onComplete(
-            answer -> {
-              if (answer.succeeded() && answer.result().code() == 200) {
-                unready.remove(owner);
-              } else {
-                unready.add(owner);
-              }
-              vertx.setTimer(PROBE_EVERY_MILLIS, _ -> probe(client, owner));
-            });
+        .onComplete(answer -> {
+          if (answer.succeeded() && answer.result().code() == 200) {
+            unready.remove(owner);
+          } else {
+            unready.add(owner);
+          }
+          vertx.setTimer(PROBE_EVERY_MILLIS, _ -> probe(client, owner));
+        });
   }
 
   @Override

@@ -53,11 +53,10 @@ public final class SocketWatch {
 
   private void relay(ServerWebSocket socket, OpenWatches open) {
     Runnable forget = open.register(request.response(), socket::close);
-    socket.closeHandler(
-        _ -> {
-          forget.run();
-          source.request().reset();
-        });
+    socket.closeHandler(_ -> {
+      forget.run();
+      source.request().reset();
+    });
     socket.setWriteQueueMaxSize(MAX_QUEUED_BYTES);
     source.exceptionHandler(_ -> socket.close());
     source.endHandler(_ -> socket.close());
@@ -73,12 +72,11 @@ public final class SocketWatch {
       paused = true;
       source.pause();
       long timer = vertx.setTimer(timeout.toMillis(), _ -> WatcherPace.cut(request));
-      socket.drainHandler(
-          _ -> {
-            vertx.cancelTimer(timer);
-            paused = false;
-            source.resume();
-          });
+      socket.drainHandler(_ -> {
+        vertx.cancelTimer(timer);
+        paused = false;
+        source.resume();
+      });
     }
   }
 }

@@ -45,12 +45,11 @@ public final class WatcherPace {
     paused = true;
     pause.run();
     long timer = vertx.setTimer(timeout.toMillis(), _ -> close());
-    response.drainHandler(
-        _ -> {
-          vertx.cancelTimer(timer);
-          paused = false;
-          resume.run();
-        });
+    response.drainHandler(_ -> {
+      vertx.cancelTimer(timer);
+      paused = false;
+      resume.run();
+    });
   }
 
   private void close() {

@@ -51,10 +51,9 @@ public final class DiagnosticsEndpoint implements Endpoint {
   private Future<Void> check(User user, ApiPath path, String namespace) {
     return authorization
         .check(user, new Right("list", path.group(), path.resource(), "", namespace, ""))
-        .compose(
-            _ ->
-                authorization.check(
-                    user, new Right("list", Groups.CLUSTER, "clusters", "", namespace, "")));
+        .compose(_ ->
+            authorization.check(
+                user, new Right("list", Groups.CLUSTER, "clusters", "", namespace, "")));
   }
 
   private Future<Answer> gather(ApiPath path, boolean plane) {
@@ -63,14 +62,13 @@ public final class DiagnosticsEndpoint implements Endpoint {
     Future<List<ObjectNode>> services = probes.askServices(request.put("plane", plane));
     Future<ObjectNode> lag = plane ? probes.askBroker() : Future.succeededFuture();
     return Future.all(services, lag)
-        .map(
-            _ -> {
-              ObjectNode answer = Mapper.json().createObjectNode().put("plane", plane);
-              answer.putArray("services").addAll(services.result());
-              if (plane) {
-                answer.set("lag", lag.result());
-              }
-              return new Answer(200, answer);
-            });
+        .map(_ -> {
+          ObjectNode answer = Mapper.json().createObjectNode().put("plane", plane);
+          answer.putArray("services").addAll(services.result());
+          if (plane) {
+            answer.set("lag", lag.result());
+          }
+          return new Answer(200, answer);
+        });
   }
 }

@@ -95,20 +95,19 @@ public class PlaneProbes {
             Mapper.toBytes(request));
     boolean plane = request.path("plane").asBoolean();
     return Future.join(info, health, call)
-        .transform(
-            _ -> {
-              ObjectNode report = newReport(service);
-              if (info.succeeded()) {
-                report.put("version", info.result().body().at("/build/version").asText());
-              }
-              addHealth(report, health, plane);
-              if (call.succeeded() && call.result().ok()) {
-                report.setAll(call.result().body());
-              } else {
-                report.put("problem", explain(call, plane));
-              }
-              return Future.succeededFuture(report);
-            });
+        .transform(_ -> {
+          ObjectNode report = newReport(service);
+          if (info.succeeded()) {
+            report.put("version", info.result().body().at("/build/version").asText());
+          }
+          addHealth(report, health, plane);
+          if (call.succeeded() && call.result().ok()) {
+            report.setAll(call.result().body());
+          } else {
+            report.put("problem", explain(call, plane));
+          }
+          return Future.succeededFuture(report);
+        });
   }
 
   private static ObjectNode newReport(Owner service) {
@@ -127,11 +126,8 @@ public class PlaneProbes {
       if (plane) {
         check
             .path("data")
-            .forEachEntry(
-                (key, value) ->
-                    shown
-                        .withObjectProperty("data")
-                        .put(key, TextRedaction.redact(value.asText())));
+            .forEachEntry((key, value) ->
+                shown.withObjectProperty("data").put(key, TextRedaction.redact(value.asText())));
       }
     }
   }
@@ -157,9 +153,8 @@ public class PlaneProbes {
       lastLag =
           vertx
               .executeBlocking(this::readLag, false)
-              .otherwise(
-                  failure ->
-                      Mapper.json().createObjectNode().put("problem", explainBroker(failure)));
+              .otherwise(failure ->
+                  Mapper.json().createObjectNode().put("problem", explainBroker(failure)));
     }
     return lastLag;
   }

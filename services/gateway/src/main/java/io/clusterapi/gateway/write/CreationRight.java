@@ -25,11 +25,8 @@ public final class CreationRight implements UserReview {
     Right create = Right.of("POST", write.path(), Map.of());
     return authorization
         .allows(write.user(), create)
-        .map(
-            allowed ->
-                allowed
-                    ? Optional.empty()
-                    : Optional.of(new NoCreation(create.refusal(write.user()))));
+        .map(allowed ->
+            allowed ? Optional.empty() : Optional.of(new NoCreation(create.refusal(write.user()))));
   }
 
   private record NoCreation(String reason) implements WriteReview {

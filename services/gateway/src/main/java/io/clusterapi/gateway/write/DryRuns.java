@@ -25,19 +25,17 @@ public record DryRuns(
     Right right = Right.of(call.method(), call.path(), call.query());
     return authorization
         .check(call.user(), right)
-        .compose(
-            _ -> {
-              host.checkGroupVersion(call.user(), call.path());
-              host.checkRequest(call);
-              return right.readOnly()
-                  ? forwarding.send(call)
-                  : sendWrite(call.withParameter("dryRun", "All"));
-            })
-        .recover(
-            failure ->
-                failure instanceof ApiFailure refusal
-                    ? Future.succeededFuture(Answer.of(refusal))
-                    : Future.failedFuture(failure));
+        .compose(_ -> {
+          host.checkGroupVersion(call.user(), call.path());
+          host.checkRequest(call);
+          return right.readOnly()
+              ? forwarding.send(call)
+              : sendWrite(call.withParameter("dryRun", "All"));
+        })
+        .recover(failure ->
+            failure instanceof ApiFailure refusal
+                ? Future.succeededFuture(Answer.of(refusal))
+                : Future.failedFuture(failure));
   }
 
   private Future<Answer> sendWrite(ApiCall dryRun) {

@@ -61,25 +61,23 @@ public record IdentityUsers(
     Map<ObjectUser, Future<Boolean>> checks = new HashMap<>();
     users.stream()
         .limit(MOST_CHECKS)
-        .forEach(
-            user ->
-                checks.put(user, authorization.allows(change.call().user(), rightToRead(user))));
+        .forEach(user ->
+            checks.put(user, authorization.allows(change.call().user(), rightToRead(user))));
     Predicate<ObjectUser> visible = user -> checks.containsKey(user) && checks.get(user).result();
     return Future.all(List.copyOf(checks.values()))
-        .map(
-            _ -> {
-              if (users.stream().anyMatch(visible)) {
-                change
-                    .warnings()
-                    .add(
-                        "%s %s is used by: %s"
-                            .formatted(
-                                change.call().kind().kind(),
-                                change.name(),
-                                ObjectUser.describe(users, visible)));
-              }
-              return null;
-            });
+        .map(_ -> {
+          if (users.stream().anyMatch(visible)) {
+            change
+                .warnings()
+                .add(
+                    "%s %s is used by: %s"
+                        .formatted(
+                            change.call().kind().kind(),
+                            change.name(),
+                            ObjectUser.describe(users, visible)));
+          }
+          return null;
+        });
   }
 
   private static Right rightToRead(ObjectUser user) {

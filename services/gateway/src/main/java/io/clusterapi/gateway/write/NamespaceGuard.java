@@ -30,12 +30,11 @@ public final class NamespaceGuard {
         && call.mayCreate()
         && !call.isDryRun()
         && !namespaces.isTerminating(namespace)) {
-      context.addEndHandler(
-          _ -> {
-            if (context.response().getStatusCode() < 300) {
-              namespaces.recordUse(namespace, call.kind().owner());
-            }
-          });
+      context.addEndHandler(_ -> {
+        if (context.response().getStatusCode() < 300) {
+          namespaces.recordUse(namespace, call.kind().owner());
+        }
+      });
     }
     return check(call);
   }

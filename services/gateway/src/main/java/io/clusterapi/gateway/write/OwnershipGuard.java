@@ -83,22 +83,21 @@ public final class OwnershipGuard implements UserReview, WriteReview {
     ApiPath path = ApiPaths.of(kind, kind.namespaced() ? write.namespace() : "", name);
     return services
         .send(write.read(kind, path))
-        .map(
-            owner -> {
-              if (!owner.ok() && owner.code() != 404) {
-                throw ApiFailure.of(503, "ServiceUnavailable", owner.message());
-              }
-              JsonNode metadata = owner.body().path("metadata");
-              if (owner.ok()
-                  && readUid(metadata).equals(readUid(reference))
-                  && !releases(kind, metadata, change)) {
-                throw change.forbid(
-                    ("the garbage collector is not allowed to delete or orphan this object while its owner,"
-                            + " %s %s, still exists")
-                        .formatted(kind.kind(), name));
-              }
-              return null;
-            });
+        .map(owner -> {
+          if (!owner.ok() && owner.code() != 404) {
+            throw ApiFailure.of(503, "ServiceUnavailable", owner.message());
+          }
+          JsonNode metadata = owner.body().path("metadata");
+          if (owner.ok()
+              && readUid(metadata).equals(readUid(reference))
+              && !releases(kind, metadata, change)) {
+            throw change.forbid(
+                ("the garbage collector is not allowed to delete or orphan this object while its owner,"
+                        + " %s %s, still exists")
+                    .formatted(kind.kind(), name));
+          }
+          return null;
+        });
   }
 
   /** Whether the owner's deletion asks for this change of its dependants. */

@@ -83,19 +83,17 @@ final class ReviewedWrite {
             .withParameter(ReviewStage.PARAMETER, ReviewStage.PREVIEW);
     return owner
         .send(preview)
-        .compose(
-            result -> {
-              if (!result.ok()) {
-                return Future.succeededFuture(result);
-              }
-              load.count(result.body());
-              Future<Answer> stored =
-                  result.code() == 201 ? create(result.body()) : update(result.body());
-              // A conflict that the user's own preconditions cause ends at the next preview.
-              boolean mayRetry = attempts > 1 && !write.method().equals("POST");
-              return stored.compose(
-                  answer -> mayRetry && lostRace(answer) ? retry(attempts) : stored);
-            });
+        .compose(result -> {
+          if (!result.ok()) {
+            return Future.succeededFuture(result);
+          }
+          load.count(result.body());
+          Future<Answer> stored =
+              result.code() == 201 ? create(result.body()) : update(result.body());
+          // A conflict that the user's own preconditions cause ends at the next preview.
+          boolean mayRetry = attempts > 1 && !write.method().equals("POST");
+          return stored.compose(answer -> mayRetry && lostRace(answer) ? retry(attempts) : stored);
+        });
   }
 
   /** After its first lost race, a write waits for the object's other losers and keeps its turn. */
@@ -119,39 +117,37 @@ final class ReviewedWrite {
 
   private Future<Answer> update(ObjectNode object) {
     return read(write.path())
-        .compose(
-            old -> {
-              if (!old.ok()) {
-                return Future.succeededFuture(old);
-              }
-              load.count(old.body());
-              if (!version(old.body()).equals(version(object))) {
-                return Future.succeededFuture(stale(write.path()));
-              }
-              return reviewAndStore(
-                  new Change(write, Operation.UPDATE, object, old.body(), new ArrayList<>()),
-                  write.redirect("PUT", write.path()));
-            });
+        .compose(old -> {
+          if (!old.ok()) {
+            return Future.succeededFuture(old);
+          }
+          load.count(old.body());
+          if (!version(old.body()).equals(version(object))) {
+            return Future.succeededFuture(stale(write.path()));
+          }
+          return reviewAndStore(
+              new Change(write, Operation.UPDATE, object, old.body(), new ArrayList<>()),
+              write.redirect("PUT", write.path()));
+        });
   }
 
   private Future<Answer> reviewAndStore(Change proposed, ApiCall target) {
     return load.compute(() -> mutate(proposed))
-        .compose(
-            change -> {
-              ObjectNode object = change.object().deepCopy();
-              if (change.oldObject() != null) {
-                // A mutation must not remove the precondition.
-                object.withObject("/metadata").put("resourceVersion", version(change.oldObject()));
-              }
-              ApiCall store =
-                  target
-                      .withBody(ApiCall.JSON, object)
-                      .withParameter(ReviewStage.PARAMETER, ReviewStage.REVIEWED);
-              return owner
-                  .send(store.isDryRun() ? store : store.withParameter("dryRun", "All"))
-                  .compose(dryRun -> validateAndStore(change, store, dryRun))
-                  .map(answer -> addWarnings(answer, change.warnings()));
-            });
+        .compose(change -> {
+          ObjectNode object = change.object().deepCopy();
+          if (change.oldObject() != null) {
+            // A mutation must not remove the precondition.
+            object.withObject("/metadata").put("resourceVersion", version(change.oldObject()));
+          }
+          ApiCall store =
+              target
+                  .withBody(ApiCall.JSON, object)
+                  .withParameter(ReviewStage.PARAMETER, ReviewStage.REVIEWED);
+          return owner
+              .send(store.isDryRun() ? store : store.withParameter("dryRun", "All"))
+              .compose(dryRun -> validateAndStore(change, store, dryRun))
+              .map(answer -> addWarnings(answer, change.warnings()));
+        });
   }
 
   private Future<Answer> validateAndStore(Change change, ApiCall store, Answer dryRun) {
@@ -174,30 +170,26 @@ final class ReviewedWrite {
 
   private Future<Answer> delete(ApiCall deletion, ObjectNode options, int attempts) {
     return read(deletion.path())
-        .compose(
-            old -> {
-              if (!old.ok()) {
-                return Future.succeededFuture(old);
-              }
-              if (!write.path().collection()) {
-                load.count(old.body());
-              }
-              String wanted =
-                  options
-                      .at("/preconditions/resourceVersion")
-                      .asText(deletion.query().getOrDefault("preconditions.resourceVersion", ""));
-              if (!wanted.isEmpty() && !wanted.equals(version(old.body()))) {
-                return Future.succeededFuture(stale(deletion.path()));
-              }
-              Future<Answer> deleted = reviewAndDelete(deletion, options, old.body());
-              return deleted.compose(
-                  answer ->
-                      attempts > 1
-                              && answer.code() == 409
-                              && hasWantedUid(deletion, options, old.body())
-                          ? delete(deletion, options, attempts - 1)
-                          : deleted);
-            });
+        .compose(old -> {
+          if (!old.ok()) {
+            return Future.succeededFuture(old);
+          }
+          if (!write.path().collection()) {
+            load.count(old.body());
+          }
+          String wanted =
+              options
+                  .at("/preconditions/resourceVersion")
+                  .asText(deletion.query().getOrDefault("preconditions.resourceVersion", ""));
+          if (!wanted.isEmpty() && !wanted.equals(version(old.body()))) {
+            return Future.succeededFuture(stale(deletion.path()));
+          }
+          Future<Answer> deleted = reviewAndDelete(deletion, options, old.body());
+          return deleted.compose(answer ->
+              attempts > 1 && answer.code() == 409 && hasWantedUid(deletion, options, old.body())
+                  ? delete(deletion, options, attempts - 1)
+                  : deleted);
+        });
   }
 
   /** A conflict with the UID that the caller names would only repeat. */
@@ -238,13 +230,11 @@ final class ReviewedWrite {
     ObjectNode unconditional = options.deepCopy().without("preconditions");
     return owner
         .send(list)
-        .compose(
-            listed -> {
-              Promise<Answer> done = Promise.promise();
-              deleteNext(
-                  deletion, unconditional, listed.body().path("items").iterator(), listed, done);
-              return done.future();
-            });
+        .compose(listed -> {
+          Promise<Answer> done = Promise.promise();
+          deleteNext(deletion, unconditional, listed.body().path("items").iterator(), listed, done);
+          return done.future();
+        });
   }
 
   private void deleteNext(
@@ -260,14 +250,13 @@ final class ReviewedWrite {
     ApiPath path = ApiPaths.withName(write.path(), items.next().at("/metadata/name").asText());
     delete(deletion.redirect("DELETE", path), options, ATTEMPTS)
         .onFailure(done::fail)
-        .onSuccess(
-            answer -> {
-              if (answer.ok() || answer.code() == 404) {
-                deleteNext(deletion, options, items, addWarnings(list, answer.warnings()), done);
-              } else {
-                done.complete(answer);
-              }
-            });
+        .onSuccess(answer -> {
+          if (answer.ok() || answer.code() == 404) {
+            deleteNext(deletion, options, items, addWarnings(list, answer.warnings()), done);
+          } else {
+            done.complete(answer);
+          }
+        });
   }
 
   private Future<Change> mutate(Change change) {

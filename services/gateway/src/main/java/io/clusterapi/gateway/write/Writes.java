@@ -59,20 +59,18 @@ public final class Writes {
             write.user().impersonator().orElse(write.user()).name(),
             write.body().length,
             load -> prepareAndSend(write, reviews, load))
-        .recover(
-            failure ->
-                failure instanceof ApiFailure refusal
-                    ? Future.succeededFuture(Answer.of(refusal))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            failure instanceof ApiFailure refusal
+                ? Future.succeededFuture(Answer.of(refusal))
+                : Future.failedFuture(failure));
   }
 
   private Future<Answer> prepareAndSend(ApiCall write, List<WriteReview> reviews, Load load) {
     Future<?> prepared =
         host.needsPreparation(write) ? host.prepare(write) : Future.succeededFuture();
-    return prepared.compose(
-        _ ->
-            reviews.isEmpty()
-                ? forwarding.send(write)
-                : new ReviewedWrite(forwarding, reviews, write, retries, load).run());
+    return prepared.compose(_ ->
+        reviews.isEmpty()
+            ? forwarding.send(write)
+            : new ReviewedWrite(forwarding, reviews, write, retries, load).run());
   }
 }

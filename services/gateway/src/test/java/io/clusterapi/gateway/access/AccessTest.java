@@ -68,12 +68,11 @@ class AccessTest {
 
   @Test
   void aGrantThatIsWrongIsNamed() {
-    assertThatThrownBy(
-            () ->
-                Roles.parse(
-                    "roles.yaml",
-                    "grants: [{users: [a], namespaces: [b], role: boss}]"
-                        .getBytes(StandardCharsets.UTF_8)))
+    assertThatThrownBy(() ->
+            Roles.parse(
+                "roles.yaml",
+                "grants: [{users: [a], namespaces: [b], role: boss}]"
+                    .getBytes(StandardCharsets.UTF_8)))
         .hasMessageContaining("roles.yaml: grants[0].role")
         .hasMessageContaining("boss");
   }

@@ -73,17 +73,16 @@ class OidcTokensTest {
     int port =
         VERTX
             .createHttpServer()
-            .requestHandler(
-                request -> {
-                  proxied.add(request.uri());
-                  if (redirects.containsKey(request.path())) {
-                    request
-                        .response()
-                        .setStatusCode(302)
-                        .putHeader("Location", redirects.get(request.path()));
-                  }
-                  request.response().end("keys");
-                })
+            .requestHandler(request -> {
+              proxied.add(request.uri());
+              if (redirects.containsKey(request.path())) {
+                request
+                    .response()
+                    .setStatusCode(302)
+                    .putHeader("Location", redirects.get(request.path()));
+              }
+              request.response().end("keys");
+            })
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()
@@ -118,11 +117,10 @@ class OidcTokensTest {
                 settings.groupsPrefix()),
             Clock.systemUTC());
     for (Object no : new Object[] {false, "false"}) {
-      refused(
-          claims -> {
-            claims.setClaim("email", "olga@example.com");
-            claims.setClaim("email_verified", no);
-          });
+      refused(claims -> {
+        claims.setClaim("email", "olga@example.com");
+        claims.setClaim("email_verified", no);
+      });
     }
     for (Object yes : new Object[] {true, "true"}) {
       JwtClaims claims = issuer.claims();
@@ -179,11 +177,10 @@ class OidcTokensTest {
     assertThat(causeOf(claims -> claims.setAudience("other")))
         .contains("another client", "must contain capi");
     assertThat(
-            causeOf(
-                claims -> {
-                  claims.setAudience("account");
-                  claims.setClaim("typ", "Bearer");
-                }))
+            causeOf(claims -> {
+              claims.setAudience("account");
+              claims.setClaim("typ", "Bearer");
+            }))
         .contains("is an access token; send an ID token");
     assertThat(causeOf(claims -> claims.setIssuer("https://else.where")))
         .contains("not from an issuer");
@@ -209,11 +206,10 @@ class OidcTokensTest {
     assertThat(tokens.findCached("hash")).isEmpty();
     // The library's own pause of 300 ms between two fetches follows the real clock.
     await()
-        .untilAsserted(
-            () -> {
-              clock.advance(Duration.ofSeconds(30));
-              assertThat(rejectionOf(token)).hasMessageContaining("does not publish");
-            });
+        .untilAsserted(() -> {
+          clock.advance(Duration.ofSeconds(30));
+          assertThat(rejectionOf(token)).hasMessageContaining("does not publish");
+        });
   }
 
   @Test

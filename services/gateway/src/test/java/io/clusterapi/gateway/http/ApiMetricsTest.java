@@ -81,9 +81,8 @@ class ApiMetricsTest {
     }
 
     await()
-        .until(
-            () ->
-                metrics.get("capi.api.request.duration").tag("verb", "list").timer().count() == 1);
+        .until(() ->
+            metrics.get("capi.api.request.duration").tag("verb", "list").timer().count() == 1);
     assertThat(counted()).containsExactly("list aborted 1.0");
   }
 
@@ -112,9 +111,8 @@ class ApiMetricsTest {
   private List<String> counted() {
     return metrics.get("capi.api.requests").counters().stream()
         .filter(one -> one.count() > 0)
-        .map(
-            one ->
-                one.getId().getTag("verb") + " " + one.getId().getTag("code") + " " + one.count())
+        .map(one ->
+            one.getId().getTag("verb") + " " + one.getId().getTag("code") + " " + one.count())
         .toList();
   }
 }

@@ -113,9 +113,8 @@ class ClientRequestsTest {
     assertThat(cluster.at("/properties/spec/properties/paused/type").asText()).isEqualTo("boolean");
     assertThat(document.findValuesAsText("$ref"))
         .isNotEmpty()
-        .allSatisfy(
-            reference ->
-                assertThat(document.at(reference.substring(1)).isObject()).as(reference).isTrue());
+        .allSatisfy(reference ->
+            assertThat(document.at(reference.substring(1)).isObject()).as(reference).isTrue());
     assertThat(client.get("/openapi/v2", "Accept", "text/html").code()).isEqualTo(406);
   }
 
@@ -154,13 +153,12 @@ class ClientRequestsTest {
             "serviceaccounts \"root\" is forbidden",
             "kustomize-controller\" cannot impersonate resource \"serviceaccounts\"");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(gateway.audited)
-                    .contains(
-                        "system:serviceaccount:flux-system:kustomize-controller impersonate serviceaccounts"
-                            + " 201",
-                        "system:serviceaccount:default:deployer patch configmaps 201"));
+        .untilAsserted(() ->
+            assertThat(gateway.audited)
+                .contains(
+                    "system:serviceaccount:flux-system:kustomize-controller impersonate serviceaccounts"
+                        + " 201",
+                    "system:serviceaccount:default:deployer patch configmaps 201"));
   }
 
   /** The reads of upstream's clusterctl 1.14 for its verbs; discovery comes before each. */
@@ -246,11 +244,10 @@ class ClientRequestsTest {
             "SelfSubjectRulesReview",
             "/apis/authentication.k8s.io/v1/selfsubjectreviews",
             "SelfSubjectReview")
-        .forEach(
-            (path, kind) -> {
-              assertThat(client.post(path, body).body().path("kind").asText()).isEqualTo(kind);
-              assertThat(client.post(path, "{\"kind\":\"Pod\"}").message()).contains("Pod", kind);
-            });
+        .forEach((path, kind) -> {
+          assertThat(client.post(path, body).body().path("kind").asText()).isEqualTo(kind);
+          assertThat(client.post(path, "{\"kind\":\"Pod\"}").message()).contains("Pod", kind);
+        });
     String secret = inside + "secrets/typed";
 
     assertThat(client.send("PUT", secret, GatewayClient.ADMIN, body).code()).isEqualTo(200);
@@ -278,9 +275,9 @@ class ClientRequestsTest {
       client.post(
           clusters,
           """
-   {"metadata":{"name":"c%d","annotations":{"a":"%s"}},
-    "spec":{"infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"a"}}}
-   """
+          {"metadata":{"name":"c%d","annotations":{"a":"%s"}},
+           "spec":{"infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"a"}}}
+          """
               .formatted(i, "text ".repeat(20_000)));
     }
 

@@ -102,18 +102,14 @@ final class GatewayClient implements AutoCloseable {
   void cancelUnanswered(String path) {
     client
         .request(options("GET", path, ADMIN))
-        .compose(
-            request ->
-                request
-                    .exceptionHandler(_ -> {})
-                    .end()
-                    .map(
-                        _ -> {
-                          request
-                              .response()
-                              .onSuccess(early -> early.exceptionHandler(_ -> {}));
-                          return request.reset();
-                        }))
+        .compose(request ->
+            request
+                .exceptionHandler(_ -> {})
+                .end()
+                .map(_ -> {
+                  request.response().onSuccess(early -> early.exceptionHandler(_ -> {}));
+                  return request.reset();
+                }))
         .toCompletionStage()
         .toCompletableFuture()
         .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
@@ -125,12 +121,11 @@ final class GatewayClient implements AutoCloseable {
     return client
         .request(options("GET", path, authorization))
         .compose(request -> request.exceptionHandler(_ -> {}).send())
-        .map(
-            answer -> {
-              answer.exceptionHandler(_ -> {});
-              answer.request().reset();
-              return answer.request().connection();
-            })
+        .map(answer -> {
+          answer.exceptionHandler(_ -> {});
+          answer.request().reset();
+          return answer.request().connection();
+        })
         .toCompletionStage()
         .toCompletableFuture()
         .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
@@ -200,9 +195,8 @@ final class GatewayClient implements AutoCloseable {
     client
         .request(options("GET", path, ADMIN, headers))
         .compose(request -> request.send())
-        .onSuccess(
-            answer ->
-                answer.handler(RecordParser.newDelimited("\n", line -> lines.add(json(line)))))
+        .onSuccess(answer ->
+            answer.handler(RecordParser.newDelimited("\n", line -> lines.add(json(line)))))
         .toCompletionStage()
         .toCompletableFuture()
         .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
@@ -230,16 +224,11 @@ final class GatewayClient implements AutoCloseable {
     CompletableFuture<Buffer> end = new CompletableFuture<>();
     client
         .request(options("GET", path, authorization, headers))
-        .compose(
-            request ->
-                request
-                    .send()
-                    .onSuccess(
-                        response ->
-                            response
-                                .body()
-                                .onSuccess(end::complete)
-                                .onFailure(end::completeExceptionally)))
+        .compose(request ->
+            request
+                .send()
+                .onSuccess(response ->
+                    response.body().onSuccess(end::complete).onFailure(end::completeExceptionally)))
         .toCompletionStage()
         .toCompletableFuture()
         .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)

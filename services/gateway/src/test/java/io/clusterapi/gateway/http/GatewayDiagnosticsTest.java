@@ -27,15 +27,14 @@ class GatewayDiagnosticsTest {
   void onlyAReaderOfThePlaneGetsTheSettingsAndTheBrokersAnswer() {
     await()
         .pollInSameThread()
-        .untilAsserted(
-            () ->
-                as("admin-token")
-                    .get(PATH)
-                    .then()
-                    .statusCode(200)
-                    .body("services.name", hasItem("cluster-svc"))
-                    .body("services[0].settings.'capi.http.max-body'", notNullValue())
-                    .body("lag.groups", notNullValue()));
+        .untilAsserted(() ->
+            as("admin-token")
+                .get(PATH)
+                .then()
+                .statusCode(200)
+                .body("services.name", hasItem("cluster-svc"))
+                .body("services[0].settings.'capi.http.max-body'", notNullValue())
+                .body("lag.groups", notNullValue()));
     as("nobody-token").get(PATH).then().statusCode(403);
     as("admin-token").delete(PATH).then().statusCode(405);
   }

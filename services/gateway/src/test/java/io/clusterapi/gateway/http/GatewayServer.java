@@ -185,12 +185,11 @@ final class GatewayServer implements AutoCloseable {
             Duration.ofSeconds(60),
             () -> System.nanoTime() + elapsed.toNanos());
     hostClient =
-        host.map(
-            settings ->
-                new KubernetesClientBuilder()
-                    .withConfig(HostClientConfig.of(settings, "capi-gateway"))
-                    .withHttpClientFactory(new VertxHttpClientFactory(vertx))
-                    .build());
+        host.map(settings ->
+            new KubernetesClientBuilder()
+                .withConfig(HostClientConfig.of(settings, "capi-gateway"))
+                .withHttpClientFactory(new VertxHttpClientFactory(vertx))
+                .build());
     hostCluster =
         hostClient.map(
             api -> new HostCluster(vertx, api, forwarding, known, new NamedSources(Map.of())));
@@ -211,8 +210,7 @@ final class GatewayServer implements AutoCloseable {
     StoredRights stored =
         host.isPresent() || !owners.contains(Owner.CONTROLPLANE)
             ? StoredRights.none()
-            : new StoredRights(
-                _ -> readRights(), () -> System.nanoTime() + elapsed.toNanos());
+            : new StoredRights(_ -> readRights(), () -> System.nanoTime() + elapsed.toNanos());
     AccountTokens tokens =
         new AccountTokens(() -> List.of(ApiServer.TOKEN.repeat(2)), stored, Clock.systemUTC());
     authentication.withAccounts(tokens);

@@ -67,10 +67,8 @@ class GatewayServiceTest {
         GatewayClient host = GatewayClient.showing(address, folder.resolve("host"), "proxy");
         GatewayClient stranger = GatewayClient.showing(address, folder.resolve("other"), "admin")) {
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(admin.send("GET", "/q/health/ready", null, null).code())
-                      .isEqualTo(200));
+          .untilAsserted(() ->
+              assertThat(admin.send("GET", "/q/health/ready", null, null).code()).isEqualTo(200));
 
       assertThat(admin.send("GET", CLUSTERS, null, null).code()).isEqualTo(200);
       assertThat(
@@ -169,8 +167,7 @@ class GatewayServiceTest {
     try (GatewayClient client = GatewayClient.overHttp2("https://127.0.0.1:" + url.getPort())) {
       assertThat(
               IntStream.range(0, 220)
-                  .mapToObj(
-                      _ -> client.cancelWatch(CLUSTERS + "?watch=1", "Bearer admin-token"))
+                  .mapToObj(_ -> client.cancelWatch(CLUSTERS + "?watch=1", "Bearer admin-token"))
                   .distinct())
           .hasSize(1);
     }
@@ -274,19 +271,18 @@ class GatewayServiceTest {
 
   private RequestSpecification as(String token) {
     return given()
-        .filter(
-            (request, expected, next) -> {
-              var answer = next.next(request, expected);
-              GatewayClient.DESCRIBED.check(
-                  new DescribedAnswers.Exchange(
-                      request.getMethod(),
-                      request.getURI().replaceFirst("^\\w+://[^/]+", ""),
-                      request.getHeaders().getValue("Accept"),
-                      answer.statusCode(),
-                      answer.contentType(),
-                      answer.asString()));
-              return answer;
-            })
+        .filter((request, expected, next) -> {
+          var answer = next.next(request, expected);
+          GatewayClient.DESCRIBED.check(
+              new DescribedAnswers.Exchange(
+                  request.getMethod(),
+                  request.getURI().replaceFirst("^\\w+://[^/]+", ""),
+                  request.getHeaders().getValue("Accept"),
+                  answer.statusCode(),
+                  answer.contentType(),
+                  answer.asString()));
+          return answer;
+        })
         .relaxedHTTPSValidation()
         .baseUri("https://127.0.0.1")
         .port(url.getPort())

@@ -245,11 +245,8 @@ class GatewayTest {
     List<String> references = whole.body().findValuesAsText("$ref");
     assertThat(references)
         .isNotEmpty()
-        .allSatisfy(
-            reference ->
-                assertThat(whole.body().at(reference.substring(1)).isObject())
-                    .as(reference)
-                    .isTrue());
+        .allSatisfy(reference ->
+            assertThat(whole.body().at(reference.substring(1)).isObject()).as(reference).isTrue());
     assertThat(send("GET", "/openapi", null, null).code()).isEqualTo(401);
   }
 
@@ -289,11 +286,10 @@ class GatewayTest {
 
     // The first object makes its namespace, which is an event, too.
     await()
-        .untilAsserted(
-            () ->
-                assertThat(lines)
-                    .extracting(line -> line.at("/object/involvedObject/name").asText())
-                    .contains("one"));
+        .untilAsserted(() ->
+            assertThat(lines)
+                .extracting(line -> line.at("/object/involvedObject/name").asText())
+                .contains("one"));
     assertThat(
             send(
                     "GET",
@@ -326,9 +322,8 @@ class GatewayTest {
         client
             .request(options("GET", path, VIEWER))
             .compose(request -> request.send())
-            .onSuccess(
-                answer ->
-                    answer.handler(RecordParser.newDelimited("\n", line -> lines.add(json(line)))))
+            .onSuccess(answer ->
+                answer.handler(RecordParser.newDelimited("\n", line -> lines.add(json(line)))))
             .toCompletionStage()
             .toCompletableFuture()
             .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
@@ -362,11 +357,10 @@ class GatewayTest {
   private Reply send(String method, String path, String token, String body) {
     return WholeAnswer.of(
             client, options(method, path, token), body == null ? null : Buffer.buffer(body))
-        .map(
-            answer -> {
-              GatewayClient.checkDescribed(answer.response(), answer.body());
-              return new Reply(answer.code(), json(answer.body()), answer.response());
-            })
+        .map(answer -> {
+          GatewayClient.checkDescribed(answer.response(), answer.body());
+          return new Reply(answer.code(), json(answer.body()), answer.response());
+        })
         .toCompletionStage()
         .toCompletableFuture()
         .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)

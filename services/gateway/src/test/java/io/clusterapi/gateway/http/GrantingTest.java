@@ -377,15 +377,11 @@ class GrantingTest {
             "{'kind':'Pod'}",
             "duration",
             "'1h'")
-        .forEach(
-            (field, value) ->
-                assertAnswer(
-                    post(
-                        ADMIN,
-                        ACCOUNTS + "/lead/token",
-                        "{'spec':{'%s':%s}}".formatted(field, value)),
-                    422,
-                    "spec." + field));
+        .forEach((field, value) ->
+            assertAnswer(
+                post(ADMIN, ACCOUNTS + "/lead/token", "{'spec':{'%s':%s}}".formatted(field, value)),
+                422,
+                "spec." + field));
     assertAnswer(
         post(ADMIN, BINDINGS, binding("b", "ClusterRole", "cluster-admin", "[]")),
         422,

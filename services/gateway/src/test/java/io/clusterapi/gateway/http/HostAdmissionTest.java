@@ -91,11 +91,11 @@ class HostAdmissionTest {
 
   private static String deployment(String name, int replicas) {
     return yaml("""
-        {apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, metadata: {name: %s, labels: {app: a}},
-         spec: {clusterName: demo, replicas: %d, template: {spec: {clusterName: demo, version: v1.35.0,
-           bootstrap: {dataSecretName: data},
-           infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachineTemplate, name: t}}}}}
-        """
+    {apiVersion: cluster.x-k8s.io/v1beta2, kind: MachineDeployment, metadata: {name: %s, labels: {app: a}},
+     spec: {clusterName: demo, replicas: %d, template: {spec: {clusterName: demo, version: v1.35.0,
+       bootstrap: {dataSecretName: data},
+       infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: AWSMachineTemplate, name: t}}}}}
+    """
             .formatted(name, replicas))
         .toString();
   }
@@ -125,11 +125,10 @@ class HostAdmissionTest {
 
   private String calling(Function<JsonNode, String> webhook) {
     return "clientConfig: "
-        + webhooks.serve(
-            request -> {
-              seen.add(request);
-              return webhook.apply(request);
-            });
+        + webhooks.serve(request -> {
+          seen.add(request);
+          return webhook.apply(request);
+        });
   }
 
   private void bind(String policy, String binding) {
@@ -158,11 +157,10 @@ class HostAdmissionTest {
     AtomicInteger reviews = new AtomicInteger();
     configure(
         "validating",
-        calling(
-            _ -> {
-              reviews.incrementAndGet();
-              return "{allowed: true}";
-            }));
+        calling(_ -> {
+          reviews.incrementAndGet();
+          return "{allowed: true}";
+        }));
     client.post(deployments, deployment("a", 1));
     reviews.set(0);
 
@@ -189,16 +187,15 @@ class HostAdmissionTest {
     assertThat(created.response().getHeader("Warning")).isEqualTo("299 - \"noted\"");
     assertThat(scaled.body().at("/spec/replicas").asInt()).isEqualTo(5);
     assertThat(seen)
-        .extracting(
-            request ->
-                Stream.of(
-                        "/operation",
-                        "/kind/kind",
-                        "/name",
-                        "/oldObject/spec/replicas",
-                        "/object/spec/replicas")
-                    .map(field -> request.at(field).asText("-"))
-                    .collect(Collectors.joining(" ")))
+        .extracting(request ->
+            Stream.of(
+                    "/operation",
+                    "/kind/kind",
+                    "/name",
+                    "/oldObject/spec/replicas",
+                    "/object/spec/replicas")
+                .map(field -> request.at(field).asText("-"))
+                .collect(Collectors.joining(" ")))
         .containsExactly(
             "CREATE MachineDeployment a - 1",
             "UPDATE MachineDeployment a 1 2",
@@ -238,10 +235,9 @@ class HostAdmissionTest {
   void aMutationComesBeforeValidationAndHasNoFieldManager() {
     configure(
         "mutating",
-        calling(
-            _ ->
-                patching(
-                    "[{op: add, path: /spec/clusterName, value: demo}, {op: add, path: /metadata/labels/added, value: x}]")));
+        calling(_ ->
+            patching(
+                "[{op: add, path: /spec/clusterName, value: demo}, {op: add, path: /metadata/labels/added, value: x}]")));
     ObjectNode incomplete = yaml(deployment("a", 1));
     incomplete.withObject("/spec").remove("clusterName");
 
@@ -259,11 +255,10 @@ class HostAdmissionTest {
     configure(
         "mutating",
         "reinvocationPolicy: IfNeeded, "
-            + calling(
-                request ->
-                    patching(
-                        "[{op: add, path: /metadata/labels/size, value: s%s}]"
-                            .formatted(request.at("/object/spec/replicas")))),
+            + calling(request ->
+                patching(
+                    "[{op: add, path: /metadata/labels/size, value: s%s}]"
+                        .formatted(request.at("/object/spec/replicas")))),
         calling(_ -> patching("[{op: replace, path: /spec/replicas, value: 7}]")));
 
     assertThat(
@@ -314,10 +309,9 @@ class HostAdmissionTest {
     configure(
         "validating",
         "failurePolicy: Ignore, "
-            + calling(
-                _ -> {
-                  throw new IllegalStateException();
-                }),
+            + calling(_ -> {
+              throw new IllegalStateException();
+            }),
         "timeoutSeconds: 1, matchConditions: [{name: slow, expression: request.name == 'slow'}], "
             + calling(_ -> null));
 
@@ -348,13 +342,12 @@ class HostAdmissionTest {
     AtomicBoolean first = new AtomicBoolean(true);
     configure(
         "validating",
-        calling(
-            _ -> {
-              if (first.getAndSet(false)) {
-                patch("/a", ApiCall.MERGE_PATCH, "{\"spec\": {\"replicas\": 2}}");
-              }
-              return ALLOW;
-            }));
+        calling(_ -> {
+          if (first.getAndSet(false)) {
+            patch("/a", ApiCall.MERGE_PATCH, "{\"spec\": {\"replicas\": 2}}");
+          }
+          return ALLOW;
+        }));
 
     JsonNode stored = patch("/a", ApiCall.MERGE_PATCH, "{\"spec\": {\"paused\": true}}").body();
 
@@ -402,13 +395,12 @@ class HostAdmissionTest {
         .contains("cannot compile the expression", "quantity");
     bind("failurePolicy: Ignore, " + validations, "validationActions: [Warn]");
     await()
-        .until(
-            () ->
-                client
-                        .post(deployments + "?dryRun=All", deployment("b", 1))
-                        .response()
-                        .getHeader("Warning")
-                    == null);
+        .until(() ->
+            client
+                    .post(deployments + "?dryRun=All", deployment("b", 1))
+                    .response()
+                    .getHeader("Warning")
+                == null);
   }
 
   @Test

@@ -35,11 +35,9 @@ class HostApiComponentTest {
         .as("APIServices in deploy/kubernetes/components/host-api/api-services.yaml")
         .containsExactlyInAnyOrderElementsOf(wanted);
     assertThat(services)
-        .allSatisfy(
-            it ->
-                assertThat(it.at("/metadata/name").asText())
-                    .isEqualTo(
-                        it.at("/spec/version").asText() + "." + it.at("/spec/group").asText()));
+        .allSatisfy(it ->
+            assertThat(it.at("/metadata/name").asText())
+                .isEqualTo(it.at("/spec/version").asText() + "." + it.at("/spec/group").asText()));
   }
 
   @Test
@@ -62,14 +60,13 @@ class HostApiComponentTest {
     assertThat(writable("capi-edit"))
         .as("role capi-edit in deploy/kubernetes/components/host-api/user-roles.yaml")
         .containsAll(byIdentity.get(false))
-        .noneMatch(
-            resource ->
-                resource.contains("identities")
-                    // That right would also reach upstream's provider, which reads Secrets of any
-                    // namespace.
-                    || resource.startsWith("helm")
-                    || resource.contains("status")
-                    || resource.startsWith("*."));
+        .noneMatch(resource ->
+            resource.contains("identities")
+                // That right would also reach upstream's provider, which reads Secrets of any
+                // namespace.
+                || resource.startsWith("helm")
+                || resource.contains("status")
+                || resource.startsWith("*."));
     assertThat(writable("capi-admin")).containsExactlyInAnyOrderElementsOf(byIdentity.get(true));
   }
 

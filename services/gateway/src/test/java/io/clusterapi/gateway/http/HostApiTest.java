@@ -200,13 +200,10 @@ class HostApiTest {
       host.trusts(trust("other"));
       try {
         await()
-            .untilAsserted(
-                () ->
-                    assertThat(
-                            renewed
-                                .send("GET", CLUSTERS, null, null, "X-Remote-User", "alice")
-                                .code())
-                        .isEqualTo(200));
+            .untilAsserted(() ->
+                assertThat(
+                        renewed.send("GET", CLUSTERS, null, null, "X-Remote-User", "alice").code())
+                    .isEqualTo(200));
         assertThat(kubelet.send("GET", CLUSTERS, null, null, "X-Remote-User", "alice").code())
             .isEqualTo(401);
       } finally {

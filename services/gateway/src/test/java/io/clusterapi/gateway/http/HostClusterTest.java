@@ -112,16 +112,15 @@ class HostClusterTest {
     kubectl.apply(services.replace("\nspec:\n", "\nspec:\n  caBundle: " + authority + "\n"));
     for (String group : List.of("cluster.x-k8s.io", "infrastructure.cluster.x-k8s.io")) {
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          kubectl.ok(
-                              "get",
-                              "apiservice",
-                              "v1beta2." + group,
-                              "-o",
-                              "jsonpath={.status.conditions}"))
-                      .contains("\"Passed\""));
+          .untilAsserted(() ->
+              assertThat(
+                      kubectl.ok(
+                          "get",
+                          "apiservice",
+                          "v1beta2." + group,
+                          "-o",
+                          "jsonpath={.status.conditions}"))
+                  .contains("\"Passed\""));
     }
   }
 
@@ -201,13 +200,12 @@ class HostClusterTest {
          "data": {"value": "YQ=="}}
         """);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        kubectl
-                            .run("get", "secret", "demo-kubeconfig", "-o", "jsonpath={.data.value}")
-                            .output())
-                    .isEqualTo("YQ=="));
+        .untilAsserted(() ->
+            assertThat(
+                    kubectl
+                        .run("get", "secret", "demo-kubeconfig", "-o", "jsonpath={.data.value}")
+                        .output())
+                .isEqualTo("YQ=="));
   }
 
   private void apply(int replicas, String... options) throws IOException, InterruptedException {

@@ -226,13 +226,10 @@ class HostSourcesTest {
     gateway.store("POST", SECRETS, KUBECONFIG);
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        client.get(CLUSTERS + "/demo").body().at("/status/conditions").toString())
-                    .contains(
-                        "KubeconfigPublished",
-                        "rejected Secret team/demo-kubeconfig: exceeded quota"));
+        .untilAsserted(() ->
+            assertThat(client.get(CLUSTERS + "/demo").body().at("/status/conditions").toString())
+                .contains(
+                    "KubeconfigPublished", "rejected Secret team/demo-kubeconfig: exceeded quota"));
 
     host.refusal = "";
     await().until(() -> host.send("GET", SECRETS + "/demo-kubeconfig", null).code() == 200);
@@ -261,13 +258,12 @@ class HostSourcesTest {
                 .code())
         .isEqualTo(201);
     await()
-        .until(
-            () ->
-                client
-                    .get("/api/v1/namespaces/used")
-                    .body()
-                    .at("/metadata/annotations")
-                    .has("used-by.capi.clusterapi.io/machine"));
+        .until(() ->
+            client
+                .get("/api/v1/namespaces/used")
+                .body()
+                .at("/metadata/annotations")
+                .has("used-by.capi.clusterapi.io/machine"));
     gateway.service(Owner.MACHINE).close();
     assertThat(client.get(machines.formatted("unused")).code())
         .as("no false empty list while the namespace lives")
@@ -288,16 +284,15 @@ class HostSourcesTest {
                 .asText())
         .isEqualTo("PartialObjectMetadataList");
     await("the stages pass the stopped service")
-        .until(
-            () ->
-                client
-                        .send(
-                            "DELETE",
-                            "/apis/bootstrap.cluster.x-k8s.io/v1beta2/namespaces/team/kubeadmconfigtemplates",
-                            GatewayClient.ADMIN,
-                            null)
-                        .code()
-                    == 200);
+        .until(() ->
+            client
+                    .send(
+                        "DELETE",
+                        "/apis/bootstrap.cluster.x-k8s.io/v1beta2/namespaces/team/kubeadmconfigtemplates",
+                        GatewayClient.ADMIN,
+                        null)
+                    .code()
+                == 200);
     assertThat(client.send("DELETE", machines.formatted("team"), GatewayClient.ADMIN, null).code())
         .isEqualTo(200);
     assertThat(client.get(SETS + "/addons").code()).isEqualTo(404);
@@ -320,8 +315,8 @@ class HostSourcesTest {
     String path = "/api/v1/namespaces/team";
     String labelled =
         """
-    {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team", "labels": {"%s": "a"}}}
-    """;
+        {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team", "labels": {"%s": "a"}}}
+        """;
     host.send("PUT", path, labelled.formatted("first"));
     client.post(CLUSTERS, cluster("demo"));
     await().until(() -> client.get(path).body().at("/metadata/labels").has("first"));

@@ -69,9 +69,8 @@ final class InMemoryTickets {
   private void answerHolders(String action, ObjectNode request, ArrayNode tickets) {
     List<String> holders = request.path("holders").valueStream().map(JsonNode::asText).toList();
     List<Row> held = rows.values().stream().filter(row -> holders.contains(row.holder())).toList();
-    held.forEach(
-        row ->
-            tickets.addObject().put("holder", row.holder()).put("expires", "2026-01-01T08:00:00Z"));
+    held.forEach(row ->
+        tickets.addObject().put("holder", row.holder()).put("expires", "2026-01-01T08:00:00Z"));
     if (action.equals("revoke")) {
       rows.values().removeAll(held);
     }
@@ -83,10 +82,9 @@ final class InMemoryTickets {
       return;
     }
     people.values().stream()
-        .filter(
-            person ->
-                Stream.of("user", "displayName", "email")
-                    .anyMatch(field -> person.path(field).equals(request.path("text"))))
+        .filter(person ->
+            Stream.of("user", "displayName", "email")
+                .anyMatch(field -> person.path(field).equals(request.path("text"))))
         .forEach(found::add);
   }
 

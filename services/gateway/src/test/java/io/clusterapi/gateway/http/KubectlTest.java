@@ -176,12 +176,10 @@ class KubectlTest {
     await()
         .pollDelay(Duration.ZERO)
         .pollInSameThread()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        kubectl("get", "-f", "namespace.yaml", "-w", "--request-timeout=3s")
-                            .output())
-                    .contains("Active"));
+        .untilAsserted(() ->
+            assertThat(
+                    kubectl("get", "-f", "namespace.yaml", "-w", "--request-timeout=3s").output())
+                .contains("Active"));
     assertThat(ok("delete", "-k", ".")).contains("namespace \"team\" deleted");
     assertThat(kubectl("get", "ns", "team").output()).contains("not found");
   }

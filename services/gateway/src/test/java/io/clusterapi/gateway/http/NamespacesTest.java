@@ -52,11 +52,10 @@ class NamespacesTest {
     assertThat(client.get(NAMESPACES + "?labelSelector=team%3Da").body().path("items")).hasSize(1);
     assertThat(client.get(NAMESPACES + "/nobodys").code()).isEqualTo(404);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(lines)
-                    .extracting(line -> line.at("/object/metadata/name").asText())
-                    .contains("default", "team-a"));
+        .untilAsserted(() ->
+            assertThat(lines)
+                .extracting(line -> line.at("/object/metadata/name").asText())
+                .contains("default", "team-a"));
   }
 
   @Test
@@ -107,12 +106,10 @@ class NamespacesTest {
     assertThat(asked.code()).isEqualTo(200);
     assertThat(asked.body().at("/status/phase").asText()).isEqualTo("Terminating");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        client.get(NAMESPACES + "/team").body().at("/status/conditions/0/message"))
-                    .asString()
-                    .contains("waiting for 1 clusters.cluster.x-k8s.io", "demo"));
+        .untilAsserted(() ->
+            assertThat(client.get(NAMESPACES + "/team").body().at("/status/conditions/0/message"))
+                .asString()
+                .contains("waiting for 1 clusters.cluster.x-k8s.io", "demo"));
     assertThat(client.get(NAMESPACES + "/team/configmaps/a").code()).isEqualTo(200);
     Reply late = client.post(NAMESPACES + "/team/configmaps", configMap("late"));
     assertThat(late.code()).isEqualTo(403);

@@ -44,11 +44,9 @@ class OpenApiTest {
   void everyMountedPathIsDescribed() {
 
     assertThat(Gateway.PATHS)
-        .allSatisfy(
-            mounted ->
-                assertThat(
-                        PATHS.stream().anyMatch(path -> path.matches(mounted.replace("*", ".+"))))
-                    .isTrue());
+        .allSatisfy(mounted ->
+            assertThat(PATHS.stream().anyMatch(path -> path.matches(mounted.replace("*", ".+"))))
+                .isTrue());
   }
 
   /** Offers each endpoint every known resource in every group, version and scope. */
@@ -66,16 +64,12 @@ class OpenApiTest {
 
     assertThat(findEndpoints())
         .isNotEmpty()
-        .allSatisfy(
-            endpoint ->
-                assertThat(offered.stream().filter(endpoint::serves).map(ApiPaths::format))
-                    .as("the paths of %s in discovery or openapi/routes.yaml", endpoint.getClass())
-                    .isNotEmpty()
-                    .allMatch(
-                        path ->
-                            GatewayClient.DESCRIBED
-                                .findOperation(endpoint.method(), path)
-                                .isPresent()));
+        .allSatisfy(endpoint ->
+            assertThat(offered.stream().filter(endpoint::serves).map(ApiPaths::format))
+                .as("the paths of %s in discovery or openapi/routes.yaml", endpoint.getClass())
+                .isNotEmpty()
+                .allMatch(path ->
+                    GatewayClient.DESCRIBED.findOperation(endpoint.method(), path).isPresent()));
   }
 
   @Test
@@ -108,10 +102,9 @@ class OpenApiTest {
             "code", answer("/api/v1/secrets", 202, "{}"),
             "items", answer("/api/v1/secrets", 200, "{}"),
             "surplus", answer("/api/v1/secrets", 200, "{\"items\":[{\"surplus\":1}]}"))
-        .forEach(
-            (fault, exchange) ->
-                assertThatThrownBy(() -> GatewayClient.DESCRIBED.check(exchange))
-                    .hasMessageContaining(fault));
+        .forEach((fault, exchange) ->
+            assertThatThrownBy(() -> GatewayClient.DESCRIBED.check(exchange))
+                .hasMessageContaining(fault));
   }
 
   private static Exchange answer(String address, int code, String body) {

@@ -252,10 +252,10 @@ class PlansTest {
   void aProtectedClusterRefusesItsDeletionAndARequestShowsWhatItDestroys() throws IOException {
     String cluster =
         """
- {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"kept",
-  "annotations":{"operations.clusterapi.io/deletion-protection":"%s"}},
-  "spec":{"infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"kept"}}}
- """;
+        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"Cluster","metadata":{"name":"kept",
+         "annotations":{"operations.clusterapi.io/deletion-protection":"%s"}},
+         "spec":{"infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSCluster","name":"kept"}}}
+        """;
     assertThat(client.post(CORE + "clusters", cluster.formatted("yes")).message())
         .contains("must be true or false");
     String uid =
@@ -270,9 +270,9 @@ class PlansTest {
     storeSnapshot("of-a-namesake", "other", 4, "Ready");
     String request =
         """
- {"action":"create","object":{"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"DeletionRequest",
-  "metadata":{"name":"r"},"spec":{"clusterName":"kept","clusterUID":"%s","gracePeriod":"1h"}}}
- """;
+        {"action":"create","object":{"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"DeletionRequest",
+         "metadata":{"name":"r"},"spec":{"clusterName":"kept","clusterUID":"%s","gracePeriod":"1h"}}}
+        """;
 
     JsonNode refused = plan(ADMIN, "kept", delete("Cluster", "kept")).body();
     JsonNode requested = plan(ADMIN, "kept", request.formatted(uid)).body();
@@ -290,9 +290,9 @@ class PlansTest {
       throws IOException {
     String json =
         """
- {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"EtcdSnapshot","metadata":{"namespace":"default","name":"%s"},
-  "status":{"clusterUID":"%s","takenAt":"2027-01-0%dT00:00:00Z","conditions":[{"type":"%s","status":"True"}]}}
- """
+        {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"EtcdSnapshot","metadata":{"namespace":"default","name":"%s"},
+         "status":{"clusterUID":"%s","takenAt":"2027-01-0%dT00:00:00Z","conditions":[{"type":"%s","status":"True"}]}}
+        """
             .formatted(name, uid, day, state);
     gateway
         .service(Owner.CONTROLPLANE)

@@ -142,7 +142,8 @@ class RestartsTest {
             "/apis/plans.cluster.x-k8s.io/v1alpha1/namespaces/a/plans",
             """
             {"cluster": "c", "changes": [{"action": "delete",
-              "apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "name": "c"}]}""");
+              "apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Cluster", "name": "c"}]}\
+            """);
     awaitWaiting(1);
 
     startOwner();
@@ -198,13 +199,12 @@ class RestartsTest {
   private void own(HttpServerRequest request) {
     request
         .body()
-        .onSuccess(
-            body -> {
-              if (!request.method().equals(HttpMethod.GET)) {
-                arrived.add(request.method() + " " + body.length());
-              }
-              request.response().end("{}");
-            });
+        .onSuccess(body -> {
+          if (!request.method().equals(HttpMethod.GET)) {
+            arrived.add(request.method() + " " + body.length());
+          }
+          request.response().end("{}");
+        });
   }
 
   private Future<WholeAnswer> send(String method, String path, String body) {

@@ -32,14 +32,12 @@ class SocketWatchTest {
 
       await().until(() -> events.size() == texts.size());
       assertThat(events).extracting(event -> event.at("/object/data/a").asText()).isEqualTo(texts);
-      assertThatThrownBy(
-              () ->
-                  client.watchBySocket(
-                      CONFIG_MAPS + "?watch=1&labelSelector=!!", GatewayClient.ADMIN, DASHBOARD))
+      assertThatThrownBy(() ->
+              client.watchBySocket(
+                  CONFIG_MAPS + "?watch=1&labelSelector=!!", GatewayClient.ADMIN, DASHBOARD))
           .hasMessageContaining("400");
-      assertThatThrownBy(
-              () ->
-                  client.watchBySocket("/api/v1/secrets?watch=1", GatewayClient.VIEWER, DASHBOARD))
+      assertThatThrownBy(() ->
+              client.watchBySocket("/api/v1/secrets?watch=1", GatewayClient.VIEWER, DASHBOARD))
           .hasMessageContaining("403");
     }
   }

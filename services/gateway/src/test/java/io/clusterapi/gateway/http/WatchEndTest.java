@@ -50,11 +50,10 @@ class WatchEndTest {
               .toList();
       // A watch registers just after its head goes out.
       await()
-          .until(
-              () -> {
-                gateway.forwarding.openWatches().endAll();
-                return watches.stream().allMatch(CompletableFuture::isDone);
-              });
+          .until(() -> {
+            gateway.forwarding.openWatches().endAll();
+            return watches.stream().allMatch(CompletableFuture::isDone);
+          });
       assertThat(watches).allSatisfy(watch -> assertThat(watch).succeedsWithin(PATIENCE));
 
       CompletableFuture<Buffer> next = client.openWatch(CONFIG_MAPS);
@@ -113,11 +112,10 @@ class WatchEndTest {
           finish(
               vertx
                   .createHttpServer()
-                  .requestHandler(
-                      request -> {
-                        ports.add(request.remoteAddress().port());
-                        request.response().setChunked(true).end("{}\n");
-                      })
+                  .requestHandler(request -> {
+                    ports.add(request.remoteAddress().port());
+                    request.response().setChunked(true).end("{}\n");
+                  })
                   .listen(0, "127.0.0.1"));
       Forwarding forwarding =
           new Forwarding(

@@ -56,13 +56,12 @@ final class WebhookServer implements AutoCloseable {
     vertx
         .executeBlocking(() -> webhooks.get(http.path()).apply(request), false)
         .onFailure(_ -> http.response().setStatusCode(500).end())
-        .onSuccess(
-            response -> {
-              if (response != null) {
-                review.set("response", yaml(response).put("uid", request.path("uid").asText()));
-                http.response().end(review.toString());
-              }
-            });
+        .onSuccess(response -> {
+          if (response != null) {
+            review.set("response", yaml(response).put("uid", request.path("uid").asText()));
+            http.response().end(review.toString());
+          }
+        });
   }
 
   /**

@@ -269,7 +269,8 @@ class ManifestApplierTest {
   @Test
   void aKindNobodyServesIsRefusedWithItsName() {
     ManifestResult result =
-        run(ManifestAction.APPLY, "apiVersion: v9/x\nkind: Teapot\nmetadata: {name: t}\n").getFirst();
+        run(ManifestAction.APPLY, "apiVersion: v9/x\nkind: Teapot\nmetadata: {name: t}\n")
+            .getFirst();
 
     assertThat(result.getCode()).isEqualTo(404);
     assertThat(result.getMessage()).contains("Teapot");

@@ -75,8 +75,7 @@ class SubmissionTest {
         new Schema.Parser()
             .parse(ManifestSubmitted.getClassSchema().toString().replace("dryRun", "orphan"));
 
-    assertThatThrownBy(
-            () -> Submission.read(record(0, "k", avro), new EventCodec(_ -> newer)))
+    assertThatThrownBy(() -> Submission.read(record(0, "k", avro), new EventCodec(_ -> newer)))
         .hasMessageContaining("different fields");
   }
 

@@ -37,12 +37,12 @@ class AccessRightsTest {
         Files.writeString(
             folder.resolve("roles.yaml"),
             """
-        grants:
-        - {users: [viewer], namespaces: [team], access: [view]}
-        - {users: [editor], namespaces: [team], role: edit}
-        - {users: [stranger], namespaces: [other], role: admin, access: [view]}
-        - {users: [boss], namespaces: [team], role: admin}
-        """);
+            grants:
+            - {users: [viewer], namespaces: [team], access: [view]}
+            - {users: [editor], namespaces: [team], role: edit}
+            - {users: [stranger], namespaces: [other], role: admin, access: [view]}
+            - {users: [boss], namespaces: [team], role: admin}
+            """);
     Kind kind = Kinds.of(AccessGrant.class);
     ObjectNode grant = ReferenceRightsTest.empty(kind);
     grant.putObject("spec").put("clusterName", "web").put("user", named).put("role", role);

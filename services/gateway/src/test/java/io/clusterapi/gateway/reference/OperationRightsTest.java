@@ -128,13 +128,11 @@ class OperationRightsTest {
 
   private static String refusal(List<String> granted, ObjectNode object, ObjectNode old) {
     OperationRights rights =
-        new OperationRights(
-            (_, right) ->
-                Future.succeededFuture(
-                    right.namespace().equals("team")
-                        && granted.contains(
-                            String.join(" ", right.verb(), right.resource(), right.name())
-                                .strip())));
+        new OperationRights((_, right) ->
+            Future.succeededFuture(
+                right.namespace().equals("team")
+                    && granted.contains(
+                        String.join(" ", right.verb(), right.resource(), right.name()).strip())));
     Kind kind = Kinds.findByArgument(object.path("kind").asText()).orElseThrow();
     return ReferenceRightsTest.refusal(rights, USER, kind, object, old);
   }

@@ -120,9 +120,8 @@ class ReferenceRightsTest {
       collect(readSchema(kind), "", fields);
       fields.forEach((pointer, schema) -> references.add(new Field(kind, pointer, schema)));
     }
-    references.removeIf(
-        field ->
-            field.isIn(NO_REFERENCES) || field.schema().path("type").asText().equals("boolean"));
+    references.removeIf(field ->
+        field.isIn(NO_REFERENCES) || field.schema().path("type").asText().equals("boolean"));
   }
 
   @BeforeAll
@@ -366,9 +365,8 @@ class ReferenceRightsTest {
     Future<Void> verdict =
         check
             .find(call)
-            .compose(
-                review ->
-                    review.map(found -> found.validate(change)).orElseGet(Future::succeededFuture));
+            .compose(review ->
+                review.map(found -> found.validate(change)).orElseGet(Future::succeededFuture));
     assertThat(verdict.isComplete()).isTrue();
     return verdict.failed() ? verdict.cause().getMessage() : "";
   }

@@ -87,21 +87,19 @@ class FeatureLevelsTest {
     assertThat(post(new User("edith", "", List.of()), "{\"level\":6}").cause())
         .hasMessageContaining("cannot set resource \"featurelevels\"");
     assertThat(List.of("7", "\"6\"", "null"))
-        .allSatisfy(
-            level ->
-                assertThat(post(ADMIN, "{\"level\":" + level + "}").cause())
-                    .hasMessageContaining("expected a number from 5 to 6"));
+        .allSatisfy(level ->
+            assertThat(post(ADMIN, "{\"level\":" + level + "}").cause())
+                .hasMessageContaining("expected a number from 5 to 6"));
     assertThat(storedLevels()).containsOnly(5);
   }
 
   @Test
   void noLevelFallsBelowTheFirstEvenByForce() {
     assertThat(List.of(4, 1, 0))
-        .allSatisfy(
-            level ->
-                assertThat(post(ADMIN, "{\"force\":true,\"level\":" + level + "}").cause())
-                    .hasMessageContainingAll(
-                        "no feature level below 5; found " + level, "restore the data"));
+        .allSatisfy(level ->
+            assertThat(post(ADMIN, "{\"force\":true,\"level\":" + level + "}").cause())
+                .hasMessageContainingAll(
+                    "no feature level below 5; found " + level, "restore the data"));
     assertThat(storedLevels()).containsOnly(5);
     assertThat(audited).containsOnly(400);
   }

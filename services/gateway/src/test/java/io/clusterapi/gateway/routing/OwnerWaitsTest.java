@@ -70,14 +70,13 @@ class OwnerWaitsTest {
   @Test
   void aConnectionThatDiesAndAProcessThatDoesNotLeadGetOnlyProbes() {
     String url =
-        listen(
-            request -> {
-              switch (probes.incrementAndGet()) {
-                case 2 -> request.connection().close();
-                case 3 -> request.response().setStatusCode(503).putHeader("Retry-After", "1").end();
-                default -> request.response().setStatusCode(404).end();
-              }
-            });
+        listen(request -> {
+          switch (probes.incrementAndGet()) {
+            case 2 -> request.connection().close();
+            case 3 -> request.response().setStatusCode(503).putHeader("Retry-After", "1").end();
+            default -> request.response().setStatusCode(404).end();
+          }
+        });
     OwnerWaits waits = new Forwarding(vertx, NO_TLS, owners(url), TOKEN).waits();
     finish(waits.await(Owner.MACHINE, caller("a")));
 

@@ -59,12 +59,11 @@ class OwnerWatchTest {
     int port =
         vertx
             .createHttpServer()
-            .requestHandler(
-                request -> {
-                  queries.add(request.query());
-                  boolean lists = request.query().contains("sendInitialEvents");
-                  request.response().setChunked(true).write(lists ? LISTING : "");
-                })
+            .requestHandler(request -> {
+              queries.add(request.query());
+              boolean lists = request.query().contains("sendInitialEvents");
+              request.response().setChunked(true).write(lists ? LISTING : "");
+            })
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()

@@ -78,14 +78,12 @@ class SilentOwnerTest {
     await()
         .pollDelay(Duration.ZERO)
         .pollInSameThread()
-        .untilAsserted(
-            () -> {
-              Future<WholeAnswer> answer =
-                  forwardTo(request -> request.response().setChunked(true).write("{\"items\":["));
+        .untilAsserted(() -> {
+          Future<WholeAnswer> answer =
+              forwardTo(request -> request.response().setChunked(true).write("{\"items\":["));
 
-              assertThatThrownBy(() -> finish(answer))
-                  .hasCauseInstanceOf(HttpClosedException.class);
-            });
+          assertThatThrownBy(() -> finish(answer)).hasCauseInstanceOf(HttpClosedException.class);
+        });
   }
 
   private void assertBothWaysAnswer(int code, String owner, String method, String dryRun) {

@@ -48,17 +48,16 @@ class IdentityUsersTest {
             "grants: [{groups: [team-b], namespaces: [b], role: view}]");
     List<ObjectUser> users =
         Stream.of("a", "b")
-            .map(
-                namespace ->
-                    new ObjectUser(
-                        Groups.INFRASTRUCTURE,
-                        "AWSCluster",
-                        namespace,
-                        "shop",
-                        "shop",
-                        Need.CREDENTIALS,
-                        false,
-                        false))
+            .map(namespace ->
+                new ObjectUser(
+                    Groups.INFRASTRUCTURE,
+                    "AWSCluster",
+                    namespace,
+                    "shop",
+                    "shop",
+                    Need.CREDENTIALS,
+                    false,
+                    false))
             .toList();
     Kind kind = Kinds.find(Groups.INFRASTRUCTURE, "AWSClusterRoleIdentity").orElseThrow();
     ApiCall call =
@@ -67,8 +66,7 @@ class IdentityUsersTest {
     List<String> warnings = new ArrayList<>();
     new IdentityUsers(
             new Authorization(Roles.read(Optional.of(roles.toString())), Optional.empty()),
-            (_, _) ->
-                Future.succeededFuture(Mapper.valueToTree(new ObjectUser.Found(users))))
+            (_, _) -> Future.succeededFuture(Mapper.valueToTree(new ObjectUser.Found(users))))
         .validate(
             new WriteReview.Change(
                 call,

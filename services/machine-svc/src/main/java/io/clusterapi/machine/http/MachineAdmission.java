@@ -48,19 +48,17 @@ class MachineAdmission extends ModelRules {
       return Uni.createFrom().item(object);
     }
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                vertx
-                    .executeBlocking(() -> HealthExpressionRules.problems(added), false)
-                    .toCompletionStage())
-        .map(
-            errors -> {
-              if (!errors.isEmpty()) {
-                String name = object.at("/metadata/name").asText();
-                throw new AdmissionRefused(kind, name, AdmissionRefused.Reason.INVALID, errors);
-              }
-              return object;
-            });
+        .completionStage(() ->
+            vertx
+                .executeBlocking(() -> HealthExpressionRules.problems(added), false)
+                .toCompletionStage())
+        .map(errors -> {
+          if (!errors.isEmpty()) {
+            String name = object.at("/metadata/name").asText();
+            throw new AdmissionRefused(kind, name, AdmissionRefused.Reason.INVALID, errors);
+          }
+          return object;
+        });
   }
 
   /** The schema bounds the number and the length of the expressions. */

@@ -55,20 +55,17 @@ final class MachineQuota {
    */
   static long countDeclared(List<ObjectNode> objects) {
     Map<String, String> kindsByUid = new HashMap<>();
-    objects.forEach(
-        object ->
-            kindsByUid.put(object.at("/metadata/uid").asText("new"), object.path("kind").asText()));
+    objects.forEach(object ->
+        kindsByUid.put(object.at("/metadata/uid").asText("new"), object.path("kind").asText()));
     return objects.stream()
-        .filter(
-            object ->
-                switch (object.path("kind").asText()) {
-                  case "Machine" ->
-                      !OWNERS_OF_MACHINES.contains(
-                          kindsByUid.getOrDefault(controllerUid(object), ""));
-                  case "MachineSet" ->
-                      !"MachineDeployment".equals(kindsByUid.get(controllerUid(object)));
-                  default -> true;
-                })
+        .filter(object ->
+            switch (object.path("kind").asText()) {
+              case "Machine" ->
+                  !OWNERS_OF_MACHINES.contains(kindsByUid.getOrDefault(controllerUid(object), ""));
+              case "MachineSet" ->
+                  !"MachineDeployment".equals(kindsByUid.get(controllerUid(object)));
+              default -> true;
+            })
         .mapToLong(MachineQuota::replicas)
         .sum();
   }

@@ -91,12 +91,11 @@ public final class MachineEvents {
             status.addresses == null
                 ? List.of()
                 : status.addresses.stream()
-                    .map(
-                        address ->
-                            Address.newBuilder()
-                                .setType(address.type)
-                                .setAddress(address.address)
-                                .build())
+                    .map(address ->
+                        Address.newBuilder()
+                            .setType(address.type)
+                            .setAddress(address.address)
+                            .build())
                     .toList())
         .setFailureDomain(text(status.failureDomain))
         .setVersion(

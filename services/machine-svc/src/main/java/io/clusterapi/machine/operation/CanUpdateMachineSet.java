@@ -39,15 +39,13 @@ class CanUpdateMachineSet extends UpdaterOperation<InPlaceRollout.Question> {
         Uni.combine()
             .all()
             .unis(readOldSet(request, clones), clones.readAll(MachineSet.class, request.newSet()))
-            .withUni(
-                (old, desired) ->
-                    updater.ask(
-                        old.objects(),
-                        desired,
-                        old.obstacle(),
-                        Uni.createFrom()
-                            .deferred(() -> tryHost(request.machine(), desired, clones)),
-                        clock)));
+            .withUni((old, desired) ->
+                updater.ask(
+                    old.objects(),
+                    desired,
+                    old.obstacle(),
+                    Uni.createFrom().deferred(() -> tryHost(request.machine(), desired, clones)),
+                    clock)));
   }
 
   /** Users may delete the templates of an old set. Its Machines can still be replaced. */
@@ -56,20 +54,17 @@ class CanUpdateMachineSet extends UpdaterOperation<InPlaceRollout.Question> {
         .readAll(MachineSet.class, request.oldSet())
         .map(objects -> new OldSet(objects, Objects.requireNonNullElse(request.obstacle(), "")))
         .onFailure(Clones.MissingTemplate.class)
-        .recoverWithUni(
-            missing ->
-                clones
-                    .reconstructSet(request.oldSet(), request.machine())
-                    .map(objects -> new OldSet(objects, missing.getMessage())));
+        .recoverWithUni(missing ->
+            clones
+                .reconstructSet(request.oldSet(), request.machine())
+                .map(objects -> new OldSet(objects, missing.getMessage())));
   }
 
   private static Uni<?> tryHost(String machine, HookObjects desired, Clones clones) {
     return clones
         .readAll(Machine.class, machine)
-        .chain(
-            objects ->
-                clones.previewCloning(
-                    objects.infrastructure(),
-                    desired.infrastructure().at("/metadata/name").asText()));
+        .chain(objects ->
+            clones.previewCloning(
+                objects.infrastructure(), desired.infrastructure().at("/metadata/name").asText()));
   }
 }

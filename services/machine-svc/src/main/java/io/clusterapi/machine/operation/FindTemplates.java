@@ -44,10 +44,8 @@ class FindTemplates implements OperationHandler {
   public Uni<OperationResult> run(OperationTry attempt) {
     return Uni.createFrom()
         .item(
-            Unchecked.supplier(
-                () ->
-                    Mapper.json()
-                        .readValue(attempt.intent().request(), TemplateCheck.Request.class)))
+            Unchecked.supplier(() ->
+                Mapper.json().readValue(attempt.intent().request(), TemplateCheck.Request.class)))
         .onItem()
         .transformToMulti(request -> Multi.createFrom().iterable(request.templates()))
         .call(template -> check(template, attempt))
@@ -72,20 +70,18 @@ class FindTemplates implements OperationHandler {
         .onFailure(_ -> attempt.attempt() <= 1)
         .recoverWithItem(true)
         .onFailure(ServiceClient.Failure.class)
-        .transform(
-            failure ->
-                OperationFailure.transientProblem(
-                    failure.problem().name(), failure.getMessage(), failure))
-        .invoke(
-            exists -> {
-              if (!exists) {
-                throw OperationFailure.transientProblem(
-                    "WaitingForTemplate",
-                    ("%s %s does not exist, so replacement Machines cannot be created, and no Machine is"
-                            + " deleted for now. Apply the template, or correct the reference")
-                        .formatted(template.kind(), template.name()),
-                    null);
-              }
-            });
+        .transform(failure ->
+            OperationFailure.transientProblem(
+                failure.problem().name(), failure.getMessage(), failure))
+        .invoke(exists -> {
+          if (!exists) {
+            throw OperationFailure.transientProblem(
+                "WaitingForTemplate",
+                ("%s %s does not exist, so replacement Machines cannot be created, and no Machine is"
+                        + " deleted for now. Apply the template, or correct the reference")
+                    .formatted(template.kind(), template.name()),
+                null);
+          }
+        });
   }
 }

@@ -26,14 +26,12 @@ class FinishUpdate extends UpdaterOperation<MachineUpdate.Subject> {
       MachineUpdate.Subject request, Clones clones, UpdaterClient updater) {
     return clones
         .read(Machine.class, request.machine())
-        .call(
-            machine ->
-                clones.removeAnnotation(
-                    machine.at("/spec/infrastructureRef"), InPlaceMarks.IN_PROGRESS))
-        .call(
-            machine ->
-                clones.removeAnnotation(
-                    machine.at("/spec/bootstrap/configRef"), InPlaceMarks.IN_PROGRESS))
+        .call(machine ->
+            clones.removeAnnotation(
+                machine.at("/spec/infrastructureRef"), InPlaceMarks.IN_PROGRESS))
+        .call(machine ->
+            clones.removeAnnotation(
+                machine.at("/spec/bootstrap/configRef"), InPlaceMarks.IN_PROGRESS))
         .replaceWith(OperationResult.done());
   }
 }

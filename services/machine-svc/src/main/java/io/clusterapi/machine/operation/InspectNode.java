@@ -45,13 +45,12 @@ class InspectNode implements OperationHandler {
     if (request.has(NodeInspection.NODE_CONDITIONS) && node.isPresent()) {
       ObjectNode conditions = result.putObject(NodeInspection.NODE_CONDITIONS);
       new TreeMap<>(node.get().conditions())
-          .forEach(
-              (type, condition) ->
-                  conditions
-                      .putObject(type)
-                      .put("status", condition.status())
-                      .put("reason", condition.reason())
-                      .put("since", condition.since()));
+          .forEach((type, condition) ->
+              conditions
+                  .putObject(type)
+                  .put("status", condition.status())
+                  .put("reason", condition.reason())
+                  .put("since", condition.since()));
     }
     return result;
   }

@@ -31,18 +31,16 @@ class PrepareUpdate extends UpdaterOperation<MachineUpdate.Target> {
       MachineUpdate.Target request, Clones clones, UpdaterClient updater) {
     return clones
         .readAll(Machine.class, request.machine())
-        .chain(
-            objects ->
-                prepareHost(objects, request, clones)
-                    .call(
-                        () ->
-                            objects.bootstrap().isEmpty()
-                                ? Uni.createFrom().voidItem()
-                                : rewrite(
-                                    objects.bootstrap().get(),
-                                    request.bootstrapTemplate(),
-                                    objects.owner(),
-                                    clones)));
+        .chain(objects ->
+            prepareHost(objects, request, clones)
+                .call(() ->
+                    objects.bootstrap().isEmpty()
+                        ? Uni.createFrom().voidItem()
+                        : rewrite(
+                            objects.bootstrap().get(),
+                            request.bootstrapTemplate(),
+                            objects.owner(),
+                            clones)));
   }
 
   /**
@@ -53,14 +51,12 @@ class PrepareUpdate extends UpdaterOperation<MachineUpdate.Target> {
       HookObjects objects, MachineUpdate.Target target, Clones clones) {
     return rewrite(objects.infrastructure(), target.hostTemplate(), objects.owner(), clones)
         .replaceWith(OperationResult.done())
-        .onFailure(
-            cause ->
-                cause instanceof Clones.Unfit
-                    && objects.owner().at("/metadata/labels").has(Labels.CONTROL_PLANE))
-        .recoverWithUni(
-            () ->
-                rewrite(objects.infrastructure(), null, objects.owner(), clones)
-                    .replaceWith(OperationResult.of(MachineUpdate.HOST_UNCHANGED)));
+        .onFailure(cause ->
+            cause instanceof Clones.Unfit
+                && objects.owner().at("/metadata/labels").has(Labels.CONTROL_PLANE))
+        .recoverWithUni(() ->
+            rewrite(objects.infrastructure(), null, objects.owner(), clones)
+                .replaceWith(OperationResult.of(MachineUpdate.HOST_UNCHANGED)));
   }
 
   /**
@@ -72,15 +68,12 @@ class PrepareUpdate extends UpdaterOperation<MachineUpdate.Target> {
         template == null
             ? Uni.createFrom().item(clone.objectNode())
             : clones.findPatch(clone, template.substring(template.indexOf('/') + 1));
-    return change.chain(
-        patch -> {
-          patch.withObject("/metadata/annotations").put(InPlaceMarks.IN_PROGRESS, "");
-          for (String label : List.of(Labels.SET, Labels.TEMPLATE_HASH)) {
-            patch
-                .withObject("/metadata/labels")
-                .set(label, machine.at("/metadata/labels").get(label));
-          }
-          return clones.write(clone, patch);
-        });
+    return change.chain(patch -> {
+      patch.withObject("/metadata/annotations").put(InPlaceMarks.IN_PROGRESS, "");
+      for (String label : List.of(Labels.SET, Labels.TEMPLATE_HASH)) {
+        patch.withObject("/metadata/labels").set(label, machine.at("/metadata/labels").get(label));
+      }
+      return clones.write(clone, patch);
+    });
   }
 }

@@ -49,11 +49,10 @@ public class RemediationApi {
 
   Uni<OperationResult> call(OperationTry attempt, Action action) {
     return Uni.createFrom()
-        .item(
-            () -> {
-              connectAndRun(attempt, action);
-              return OperationResult.done();
-            })
+        .item(() -> {
+          connectAndRun(attempt, action);
+          return OperationResult.done();
+        })
         .runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
   }
 

@@ -33,10 +33,9 @@ record RequestedDrainRules(JsonNode rules) implements DrainRules {
     JsonNode pods = rule.path("pods");
     return pods.isMissingNode()
         || StreamSupport.stream(pods.spliterator(), false)
-            .anyMatch(
-                term ->
-                    selects(term.path("selector"), () -> podLabels)
-                        && selects(term.path("namespaceSelector"), namespaceLabels));
+            .anyMatch(term ->
+                selects(term.path("selector"), () -> podLabels)
+                    && selects(term.path("namespaceSelector"), namespaceLabels));
   }
 
   private static boolean selects(JsonNode node, Supplier<Map<String, String>> labels) {

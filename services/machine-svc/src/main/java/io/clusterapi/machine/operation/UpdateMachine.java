@@ -27,11 +27,10 @@ class UpdateMachine extends UpdaterOperation<MachineUpdate.Subject> {
       MachineUpdate.Subject request, Clones clones, UpdaterClient updater) {
     return clones
         .readAll(Machine.class, request.machine())
-        .invoke(
-            objects -> {
-              requireMark(objects.infrastructure());
-              objects.bootstrap().ifPresent(UpdateMachine::requireMark);
-            })
+        .invoke(objects -> {
+          requireMark(objects.infrastructure());
+          objects.bootstrap().ifPresent(UpdateMachine::requireMark);
+        })
         .chain(updater::update)
         .map(completion -> OperationResult.of(Mapper.valueToTree(completion).toString()));
   }

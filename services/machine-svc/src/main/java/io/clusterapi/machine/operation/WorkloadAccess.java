@@ -68,28 +68,26 @@ public class WorkloadAccess {
     return secrets
         .secret(namespace, cluster + "-kubeconfig")
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .map(
-            secret -> {
-              String kubeconfig =
-                  kubeconfig(secret)
-                      .orElseThrow(
-                          () ->
-                              OperationFailure.terminal(
-                                  "KubeconfigMissing",
-                                  "Secret "
-                                      + namespace
-                                      + "/"
-                                      + cluster
-                                      + "-kubeconfig has no key named value, which must contain the kubeconfig"));
-              try {
-                return visits.visit(
-                    namespace + "/" + cluster,
-                    kubeconfig,
-                    connection -> action.apply(connection, request));
-              } catch (WorkloadException e) {
-                throw OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e);
-              }
-            });
+        .map(secret -> {
+          String kubeconfig =
+              kubeconfig(secret)
+                  .orElseThrow(() ->
+                      OperationFailure.terminal(
+                          "KubeconfigMissing",
+                          "Secret "
+                              + namespace
+                              + "/"
+                              + cluster
+                              + "-kubeconfig has no key named value, which must contain the kubeconfig"));
+          try {
+            return visits.visit(
+                namespace + "/" + cluster,
+                kubeconfig,
+                connection -> action.apply(connection, request));
+          } catch (WorkloadException e) {
+            throw OperationFailure.transientProblem(e.problem().name(), e.getMessage(), e);
+          }
+        });
   }
 
   private static Optional<String> kubeconfig(Optional<Secret> secret) {

@@ -263,11 +263,10 @@ public final class World {
 
   private void provision(ProvisionMachine command) {
     story.add("provision " + command.getName());
-    owed.add(
-        () -> {
-          hostReady(command.getName());
-          owed.add(() -> nodeReady(command.getName(), true));
-        });
+    owed.add(() -> {
+      hostReady(command.getName());
+      owed.add(() -> nodeReady(command.getName(), true));
+    });
   }
 
   public void hostReady(String name) {
@@ -354,13 +353,12 @@ public final class World {
       owed.add(look);
       return;
     }
-    owed.add(
-        () -> {
-          if (isBegun(operation)) {
-            String usual = operation.contains(InPlaceRollout.ASK) ? verdict : "{}";
-            succeed(operation, operation.endsWith(NodeDrain.PODS) ? NodeDrain.DETACHED : usual);
-          }
-        });
+    owed.add(() -> {
+      if (isBegun(operation)) {
+        String usual = operation.contains(InPlaceRollout.ASK) ? verdict : "{}";
+        succeed(operation, operation.endsWith(NodeDrain.PODS) ? NodeDrain.DETACHED : usual);
+      }
+    });
   }
 
   private boolean isBegun(String operation) {

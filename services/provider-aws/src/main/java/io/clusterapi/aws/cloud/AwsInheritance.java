@@ -62,13 +62,12 @@ public final class AwsInheritance implements Inheritance {
         upstreamObject.providerId().substring(upstreamObject.providerId().lastIndexOf('/') + 1);
     return findInstance(upstreamObject, AwsCalls.filter("instance-id", id))
         .map(found -> Named.of(PartKinds.KEY_INSTANCE, PartKinds.INSTANCE, found))
-        .orElseThrow(
-            () ->
-                refusal(
-                    ("spec.providerID is %s, but AWS has no such instance for cluster %s."
-                            + " Check the credentials of the target management plane, or delete the"
-                            + " Machine")
-                        .formatted(upstreamObject.providerId(), upstreamObject.owner().cluster())));
+        .orElseThrow(() ->
+            refusal(
+                ("spec.providerID is %s, but AWS has no such instance for cluster %s."
+                        + " Check the credentials of the target management plane, or delete the"
+                        + " Machine")
+                    .formatted(upstreamObject.providerId(), upstreamObject.owner().cluster())));
   }
 
   /** Upstream writes vpc.id for its own networks too. Only the tag tells them from a user's. */
@@ -82,12 +81,11 @@ public final class AwsInheritance implements Inheritance {
             .vpcs()
             .stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    refusal(
-                        ("spec.network.vpc.id is \"%s\", but AWS has no such VPC. Give the"
-                                + " target management plane credentials for the VPC's AWS account")
-                            .formatted(id)));
+            .orElseThrow(() ->
+                refusal(
+                    ("spec.network.vpc.id is \"%s\", but AWS has no such VPC. Give the"
+                            + " target management plane credentials for the VPC's AWS account")
+                        .formatted(id)));
     if (!isOwned(upstreamObject, vpc.tags())) {
       return List.of();
     }
@@ -145,10 +143,9 @@ public final class AwsInheritance implements Inheritance {
         .reservations()
         .stream()
         .flatMap(reservation -> reservation.instances().stream())
-        .filter(
-            instance ->
-                ALIVE.contains(instance.state().nameAsString())
-                    && isOwned(upstreamObject, instance.tags()))
+        .filter(instance ->
+            ALIVE.contains(instance.state().nameAsString())
+                && isOwned(upstreamObject, instance.tags()))
         .findFirst()
         .map(AwsInheritance::outcome);
   }
@@ -164,29 +161,25 @@ public final class AwsInheritance implements Inheritance {
             ec2 -> ec2.describeSubnets(r -> r.filters(inVpc(upstreamObject))))
         .subnets()
         .stream()
-        .filter(
-            subnet ->
-                wanted.cidr().equals(subnet.cidrBlock())
-                    && wanted.zone().equals(subnet.availabilityZone()))
-        .filter(
-            subnet ->
-                declaredSubnets(upstreamObject)
-                    .anyMatch(
-                        declared ->
-                            resourceId(declared).equals(subnet.subnetId())
-                                && declared.path("isPublic").asBoolean() == wanted.isPublic()))
+        .filter(subnet ->
+            wanted.cidr().equals(subnet.cidrBlock())
+                && wanted.zone().equals(subnet.availabilityZone()))
+        .filter(subnet ->
+            declaredSubnets(upstreamObject)
+                .anyMatch(declared ->
+                    resourceId(declared).equals(subnet.subnetId())
+                        && declared.path("isPublic").asBoolean() == wanted.isPublic()))
         .findFirst()
-        .map(
-            subnet ->
-                PartOutcome.ready(
-                    subnet.subnetId(),
-                    Map.of(
-                        "cidr",
-                        wanted.cidr(),
-                        "zone",
-                        wanted.zone(),
-                        "public",
-                        Boolean.toString(wanted.isPublic()))));
+        .map(subnet ->
+            PartOutcome.ready(
+                subnet.subnetId(),
+                Map.of(
+                    "cidr",
+                    wanted.cidr(),
+                    "zone",
+                    wanted.zone(),
+                    "public",
+                    Boolean.toString(wanted.isPublic()))));
   }
 
   private Optional<PartOutcome> findGateway(UpstreamObject upstreamObject) {
@@ -204,36 +197,32 @@ public final class AwsInheritance implements Inheritance {
   /** All addresses have one name, so the NAT gateway of a zone tells which is that zone's. */
   private Optional<PartOutcome> findAddress(UpstreamObject upstreamObject, String key) {
     return declaredSubnets(upstreamObject)
-        .filter(
-            subnet ->
-                subnet.path("isPublic").asBoolean()
-                    && key.equals(PartKinds.address(subnet.path("availabilityZone").asText())))
+        .filter(subnet ->
+            subnet.path("isPublic").asBoolean()
+                && key.equals(PartKinds.address(subnet.path("availabilityZone").asText())))
         .flatMap(subnet -> findNatIn(upstreamObject, resourceId(subnet)).stream())
         .flatMap(nat -> nat.natGatewayAddresses().stream())
         .map(address -> AwsCalls.filter("allocation-id", address.allocationId()))
-        .flatMap(
-            filter ->
-                read(
-                    upstreamObject,
-                    "DescribeAddresses",
-                    ec2 -> ec2.describeAddresses(r -> r.filters(filter)))
-                    .addresses()
-                    .stream())
+        .flatMap(filter ->
+            read(
+                upstreamObject,
+                "DescribeAddresses",
+                ec2 -> ec2.describeAddresses(r -> r.filters(filter)))
+                .addresses()
+                .stream())
         .filter(address -> isOwned(upstreamObject, address.tags()))
         .findFirst()
-        .map(
-            address ->
-                PartOutcome.ready(address.allocationId(), Map.of("publicIp", address.publicIp())));
+        .map(address ->
+            PartOutcome.ready(address.allocationId(), Map.of("publicIp", address.publicIp())));
   }
 
   private Optional<PartOutcome> findNat(UpstreamObject upstreamObject, PartTry attempt) {
     Params.NatGateway wanted = attempt.parameters(Params.NatGateway.class);
     return findNatIn(upstreamObject, attempt.input(wanted.subnet()))
-        .map(
-            nat ->
-                PartOutcome.ready(
-                    nat.natGatewayId(),
-                    Map.of("publicIp", attempt.inputAttribute(wanted.address(), "publicIp"))));
+        .map(nat ->
+            PartOutcome.ready(
+                nat.natGatewayId(),
+                Map.of("publicIp", attempt.inputAttribute(wanted.address(), "publicIp"))));
   }
 
   private Optional<NatGateway> findNatIn(UpstreamObject upstreamObject, String subnet) {
@@ -243,11 +232,10 @@ public final class AwsInheritance implements Inheritance {
             ec2 -> ec2.describeNatGateways(r -> r.filter(inVpc(upstreamObject))))
         .natGateways()
         .stream()
-        .filter(
-            nat ->
-                subnet.equals(nat.subnetId())
-                    && nat.stateAsString().equals("available")
-                    && isOwned(upstreamObject, nat.tags()))
+        .filter(nat ->
+            subnet.equals(nat.subnetId())
+                && nat.stateAsString().equals("available")
+                && isOwned(upstreamObject, nat.tags()))
         .findFirst();
   }
 
@@ -259,10 +247,9 @@ public final class AwsInheritance implements Inheritance {
         .routeTables()
         .stream()
         .filter(table -> isOwned(upstreamObject, table.tags()))
-        .filter(
-            table ->
-                table.associations().size() == 1
-                    && subnet.equals(table.associations().getFirst().subnetId()))
+        .filter(table ->
+            table.associations().size() == 1
+                && subnet.equals(table.associations().getFirst().subnetId()))
         .findFirst()
         .map(table -> PartOutcome.ready(table.routeTableId(), Map.of("subnet", subnet)));
   }
@@ -295,11 +282,10 @@ public final class AwsInheritance implements Inheritance {
             .map(group -> group.path("id").asText());
     return Stream.concat(declaredSubnets(upstreamObject).map(AwsInheritance::resourceId), groups)
         .filter(id -> !known.contains(id))
-        .map(
-            id ->
-                ("refers to %s, which this provider does not use and would never"
-                        + " delete.\nRemove it from AWS and from the AWSCluster.")
-                    .formatted(id))
+        .map(id ->
+            ("refers to %s, which this provider does not use and would never"
+                    + " delete.\nRemove it from AWS and from the AWSCluster.")
+                .formatted(id))
         .toList();
   }
 

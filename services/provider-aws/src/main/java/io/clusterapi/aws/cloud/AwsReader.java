@@ -87,16 +87,14 @@ public final class AwsReader implements CloudReader {
               "DescribeImages " + image.id(),
               ec2 -> ec2.describeImages(r -> r.imageIds(image.id())))
           .map(answer -> !answer.images().isEmpty())
-          .onFailure(
-              failure ->
-                  failure instanceof CloudException cloud
-                      && cloud.failure().code().startsWith("InvalidAMIID"))
+          .onFailure(failure ->
+              failure instanceof CloudException cloud
+                  && cloud.failure().code().startsWith("InvalidAMIID"))
           .recoverWithItem(false)
-          .flatMap(
-              exists ->
-                  exists
-                      ? Uni.createFrom().item(Optional.<List<String>>empty())
-                      : new ImageSearch(calls, account, image).listCandidates().map(Optional::of));
+          .flatMap(exists ->
+              exists
+                  ? Uni.createFrom().item(Optional.<List<String>>empty())
+                  : new ImageSearch(calls, account, image).listCandidates().map(Optional::of));
     }
     if (query instanceof AwsCheck.HasKeyPair key) {
       return calls
@@ -106,19 +104,17 @@ public final class AwsReader implements CloudReader {
               "DescribeKeyPairs " + key.name(),
               ec2 -> ec2.describeKeyPairs(r -> r.keyNames(key.name())))
           .map(answer -> !answer.keyPairs().isEmpty())
-          .onFailure(
-              failure ->
-                  failure instanceof CloudException cloud
-                      && cloud.failure().code().equals("InvalidKeyPair.NotFound"))
+          .onFailure(failure ->
+              failure instanceof CloudException cloud
+                  && cloud.failure().code().equals("InvalidKeyPair.NotFound"))
           .recoverWithItem(false);
     }
     if (query instanceof InstanceTypeCheck.Offerings wanted) {
       return offerings(account, wanted.type())
-          .flatMap(
-              own ->
-                  wanted.isMetBy(own.get(wanted.type()))
-                      ? Uni.createFrom().item(own)
-                      : OptionalRead.orElse(offerings(account, "*"), own));
+          .flatMap(own ->
+              wanted.isMetBy(own.get(wanted.type()))
+                  ? Uni.createFrom().item(own)
+                  : OptionalRead.orElse(offerings(account, "*"), own));
     }
     if (query instanceof AwsCheck.ZonesOfSubnets subnets) {
       return new InstanceSearch(calls).zones(account, subnets);
@@ -153,28 +149,25 @@ public final class AwsReader implements CloudReader {
             AwsCalls.READ,
             "DescribeInstanceTypeOfferings " + pattern,
             ec2 ->
-                ec2.describeInstanceTypeOfferings(
-                    r ->
-                        r.locationType("availability-zone")
-                            .filters(AwsCalls.filter("instance-type", pattern))))
-        .map(
-            answer ->
-                answer.instanceTypeOfferings().stream()
-                    .collect(
-                        Collectors.groupingBy(
-                            one -> one.instanceTypeAsString(),
-                            Collectors.mapping(
-                                one -> one.location(), Collectors.toCollection(TreeSet::new)))));
+                ec2.describeInstanceTypeOfferings(r ->
+                    r.locationType("availability-zone")
+                        .filters(AwsCalls.filter("instance-type", pattern))))
+        .map(answer ->
+            answer.instanceTypeOfferings().stream()
+                .collect(
+                    Collectors.groupingBy(
+                        one -> one.instanceTypeAsString(),
+                        Collectors.mapping(
+                            one -> one.location(), Collectors.toCollection(TreeSet::new)))));
   }
 
   private Uni<Optional<Set<String>>> freePlanTypes(Account account) {
     return plans
         .isFree(account)
-        .flatMap(
-            free ->
-                free
-                    ? eligibleTypes(account).map(Optional::of)
-                    : Uni.createFrom().item(Optional.<Set<String>>empty()));
+        .flatMap(free ->
+            free
+                ? eligibleTypes(account).map(Optional::of)
+                : Uni.createFrom().item(Optional.<Set<String>>empty()));
   }
 
   private Uni<Set<String>> eligibleTypes(Account account) {
@@ -186,11 +179,10 @@ public final class AwsReader implements CloudReader {
             ec2 ->
                 ec2.describeInstanceTypes(
                     r -> r.filters(AwsCalls.filter("free-tier-eligible", "true"))))
-        .map(
-            answer ->
-                answer.instanceTypes().stream()
-                    .map(type -> type.instanceTypeAsString())
-                    .collect(Collectors.toSet()));
+        .map(answer ->
+            answer.instanceTypes().stream()
+                .map(type -> type.instanceTypeAsString())
+                .collect(Collectors.toSet()));
   }
 
   @Override

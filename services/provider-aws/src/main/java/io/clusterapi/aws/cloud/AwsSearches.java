@@ -95,32 +95,28 @@ record AwsSearches(AwsCalls calls, Account account, String cluster) {
   private Uni<List<String>> findBalancers() {
     return calls
         .elb(account, AwsCalls.READ, "DescribeLoadBalancers", elb -> elb.describeLoadBalancers())
-        .flatMap(
-            answer ->
-                inBatches(
-                    answer.loadBalancers().stream().map(one -> one.loadBalancerArn()),
-                    this::keepTagged));
+        .flatMap(answer ->
+            inBatches(
+                answer.loadBalancers().stream().map(one -> one.loadBalancerArn()),
+                this::keepTagged));
   }
 
   private Uni<List<String>> findTargetGroups() {
     return calls
         .elb(account, AwsCalls.READ, "DescribeTargetGroups", elb -> elb.describeTargetGroups())
-        .flatMap(
-            answer ->
-                inBatches(
-                    answer.targetGroups().stream().map(one -> one.targetGroupArn()),
-                    this::keepTagged));
+        .flatMap(answer ->
+            inBatches(
+                answer.targetGroups().stream().map(one -> one.targetGroupArn()), this::keepTagged));
   }
 
   private Uni<List<String>> findClassicBalancers() {
     return calls
         .classic(
             account, AwsCalls.READ, "DescribeLoadBalancers", elb -> elb.describeLoadBalancers())
-        .flatMap(
-            answer ->
-                inBatches(
-                    answer.loadBalancerDescriptions().stream().map(one -> one.loadBalancerName()),
-                    this::keepTaggedClassic));
+        .flatMap(answer ->
+            inBatches(
+                answer.loadBalancerDescriptions().stream().map(one -> one.loadBalancerName()),
+                this::keepTaggedClassic));
   }
 
   private Uni<List<String>> keepTagged(List<String> arns) {
@@ -130,13 +126,11 @@ record AwsSearches(AwsCalls calls, Account account, String cluster) {
             AwsCalls.READ,
             "DescribeTags",
             elb -> elb.describeTags(r -> r.resourceArns(arns)))
-        .map(
-            answer ->
-                answer.tagDescriptions().stream()
-                    .filter(
-                        one -> one.tags().stream().anyMatch(tag -> tagKeys().contains(tag.key())))
-                    .map(one -> one.resourceArn())
-                    .toList());
+        .map(answer ->
+            answer.tagDescriptions().stream()
+                .filter(one -> one.tags().stream().anyMatch(tag -> tagKeys().contains(tag.key())))
+                .map(one -> one.resourceArn())
+                .toList());
   }
 
   private Uni<List<String>> keepTaggedClassic(List<String> names) {
@@ -146,13 +140,11 @@ record AwsSearches(AwsCalls calls, Account account, String cluster) {
             AwsCalls.READ,
             "DescribeTags",
             elb -> elb.describeTags(r -> r.loadBalancerNames(names)))
-        .map(
-            answer ->
-                answer.tagDescriptions().stream()
-                    .filter(
-                        one -> one.tags().stream().anyMatch(tag -> tagKeys().contains(tag.key())))
-                    .map(one -> "classic load balancer " + one.loadBalancerName())
-                    .toList());
+        .map(answer ->
+            answer.tagDescriptions().stream()
+                .filter(one -> one.tags().stream().anyMatch(tag -> tagKeys().contains(tag.key())))
+                .map(one -> "classic load balancer " + one.loadBalancerName())
+                .toList());
   }
 
   private static Uni<List<String>> inBatches(

@@ -30,11 +30,10 @@ record IamReader(AwsCalls calls, Account account) {
 
   Uni<Set<String>> deniedToProfile(AddonRights.Denied wanted) {
     return findRoleOfProfile(wanted.profile())
-        .flatMap(
-            role ->
-                role.isEmpty()
-                    ? Uni.createFrom().item(Set.copyOf(wanted.actions()))
-                    : denied(request(role.get(), wanted.actions())).map(Map::keySet));
+        .flatMap(role ->
+            role.isEmpty()
+                ? Uni.createFrom().item(Set.copyOf(wanted.actions()))
+                : denied(request(role.get(), wanted.actions())).map(Map::keySet));
   }
 
   Uni<Optional<String>> findTerminator(NodeRoleCheck.Terminator wanted) {
@@ -66,20 +65,18 @@ record IamReader(AwsCalls calls, Account account) {
 
   private static Uni<Optional<String>> keepIf(
       Uni<Optional<String>> role, Function<String, Uni<Boolean>> test) {
-    return role.flatMap(
-        found ->
-            found.isEmpty()
-                ? Uni.createFrom().item(found)
-                : test.apply(found.get()).map(holds -> found.filter(_ -> holds)));
+    return role.flatMap(found ->
+        found.isEmpty()
+            ? Uni.createFrom().item(found)
+            : test.apply(found.get()).map(holds -> found.filter(_ -> holds)));
   }
 
   private Uni<Optional<String>> findRoleOfProfile(String name) {
     return findProfile(name)
-        .map(
-            found ->
-                Optional.ofNullable(found)
-                    .flatMap(answer -> answer.instanceProfile().roles().stream().findFirst())
-                    .map(role -> role.arn()));
+        .map(found ->
+            Optional.ofNullable(found)
+                .flatMap(answer -> answer.instanceProfile().roles().stream().findFirst())
+                .map(role -> role.arn()));
   }
 
   /** The item is null if IAM has no such profile. */
@@ -121,15 +118,14 @@ record IamReader(AwsCalls calls, Account account) {
             AwsCalls.READ,
             "SimulatePrincipalPolicy",
             iam -> iam.simulatePrincipalPolicy(request.build()))
-        .map(
-            answer ->
-                answer.evaluationResults().stream()
-                    .filter(one -> !one.evalDecisionAsString().equals("allowed"))
-                    .collect(
-                        Collectors.toMap(
-                            EvaluationResult::evalActionName,
-                            IamReader::isCertain,
-                            Boolean::logicalAnd)));
+        .map(answer ->
+            answer.evaluationResults().stream()
+                .filter(one -> !one.evalDecisionAsString().equals("allowed"))
+                .collect(
+                    Collectors.toMap(
+                        EvaluationResult::evalActionName,
+                        IamReader::isCertain,
+                        Boolean::logicalAnd)));
   }
 
   private static boolean isCertain(EvaluationResult result) {

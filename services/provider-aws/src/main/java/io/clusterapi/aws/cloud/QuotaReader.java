@@ -28,34 +28,28 @@ record QuotaReader(AwsCalls calls, Account account) {
             AwsCalls.READ,
             "DescribeAccountAttributes",
             ec2 -> ec2.describeAccountAttributes())
-        .map(
-            answer ->
-                answer.accountAttributes().stream()
-                    .filter(one -> one.attributeName().equals("vpc-max-elastic-ips"))
-                    .map(one -> Long.parseLong(one.attributeValues().getFirst().attributeValue()))
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                CloudFailure.Category.UNKNOWN_OUTCOME,
-                                "AWS did not report a quota for Elastic IPs")))
-        .flatMap(
-            limit ->
-                calls
-                    .ec2(
-                        account, AwsCalls.READ, "DescribeAddresses", ec2 -> ec2.describeAddresses())
-                    // Addresses of the account's own ranges do not count, nor those that AWS
-                    // manages for a service.
-                    .map(
-                        answer ->
-                            limit
-                                - answer.addresses().stream()
-                                    .filter(one -> one.serviceManaged() == null)
-                                    .filter(
-                                        one ->
-                                            one.publicIpv4Pool() == null
-                                                || one.publicIpv4Pool().equals("amazon"))
-                                    .count()));
+        .map(answer ->
+            answer.accountAttributes().stream()
+                .filter(one -> one.attributeName().equals("vpc-max-elastic-ips"))
+                .map(one -> Long.parseLong(one.attributeValues().getFirst().attributeValue()))
+                .findFirst()
+                .orElseThrow(() ->
+                    AwsFailures.exception(
+                        CloudFailure.Category.UNKNOWN_OUTCOME,
+                        "AWS did not report a quota for Elastic IPs")))
+        .flatMap(limit ->
+            calls
+                .ec2(account, AwsCalls.READ, "DescribeAddresses", ec2 -> ec2.describeAddresses())
+                // Addresses of the account's own ranges do not count, nor those that AWS
+                // manages for a service.
+                .map(answer ->
+                    limit
+                        - answer.addresses().stream()
+                            .filter(one -> one.serviceManaged() == null)
+                            .filter(one ->
+                                one.publicIpv4Pool() == null
+                                    || one.publicIpv4Pool().equals("amazon"))
+                            .count()));
   }
 
   Uni<Long> vpcsLeft() {
@@ -68,23 +62,20 @@ record QuotaReader(AwsCalls calls, Account account) {
   private Uni<Integer> countVpcs() {
     return calls
         .accountId(account)
-        .flatMap(
-            owner ->
-                calls.ec2(
-                    account,
-                    AwsCalls.READ,
-                    "DescribeVpcs",
-                    ec2 -> ec2.describeVpcs(r -> r.filters(AwsCalls.filter("owner-id", owner)))))
+        .flatMap(owner ->
+            calls.ec2(
+                account,
+                AwsCalls.READ,
+                "DescribeVpcs",
+                ec2 -> ec2.describeVpcs(r -> r.filters(AwsCalls.filter("owner-id", owner)))))
         .map(answer -> answer.vpcs().size());
   }
 
   Uni<AwsQuotas.Room> cpusLeft(AwsQuotas.CpusLeft wanted) {
     return calls
         .readQuota(account, "ec2", wanted.quota().code())
-        .flatMap(
-            limit ->
-                listRunning(wanted.quota())
-                    .flatMap(running -> room(limit, running, wanted.types())));
+        .flatMap(limit ->
+            listRunning(wanted.quota()).flatMap(running -> room(limit, running, wanted.types())));
   }
 
   private Uni<AwsQuotas.Room> room(long limit, List<String> running, Set<String> wanted) {
@@ -97,11 +88,10 @@ record QuotaReader(AwsCalls calls, Account account) {
         .map(Optional::orElseThrow)
         .collect()
         .asMap(type -> type.instanceTypeAsString(), type -> type.vCpuInfo().defaultVCpus())
-        .map(
-            cpus ->
-                new AwsQuotas.Room(
-                    limit - running.stream().mapToLong(type -> cpus.getOrDefault(type, 0)).sum(),
-                    cpus));
+        .map(cpus ->
+            new AwsQuotas.Room(
+                limit - running.stream().mapToLong(type -> cpus.getOrDefault(type, 0)).sum(),
+                cpus));
   }
 
   /** The type of each instance that counts for the quota. */
@@ -112,11 +102,9 @@ record QuotaReader(AwsCalls calls, Account account) {
             AwsCalls.READ,
             "DescribeInstances",
             ec2 ->
-                ec2.describeInstances(
-                        r ->
-                            r.maxResults(PAGE)
-                                .filters(
-                                    AwsCalls.filter("instance-state-name", "pending", "running")))
+                ec2.describeInstances(r ->
+                        r.maxResults(PAGE)
+                            .filters(AwsCalls.filter("instance-state-name", "pending", "running")))
                     .thenApply(page -> keepTypes(page, quota)))
         .map(answer -> instances(answer).map(Instance::instanceTypeAsString).toList());
   }

@@ -58,12 +58,11 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
   protected Optional<Refusal> refusal(AWSCluster object, Parts parts, ClusterSnapshot snapshot) {
     return Unsupported.in(object, parts)
         .or(() -> Unsupported.sameBalancerName(object, snapshot.cluster(), parts))
-        .or(
-            () ->
-                snapshot
-                    .view(ClusterDesired.class)
-                    .map(ServerPort::ofEndpoint)
-                    .flatMap(port -> Unsupported.listenerAtApiPort(object, port)))
+        .or(() ->
+            snapshot
+                .view(ClusterDesired.class)
+                .map(ServerPort::ofEndpoint)
+                .flatMap(port -> Unsupported.listenerAtApiPort(object, port)))
         .or(() -> PrincipalUsage.refusal(object, snapshot));
   }
 
@@ -72,11 +71,10 @@ public final class AwsClusterController extends InfraClusterController<AWSCluste
       AWSCluster object, ClusterDesired cluster, Parts parts, ClusterSnapshot snapshot) {
     String name = cluster.getMeta().getName();
     return ServerPort.find(cluster, parts, snapshot)
-        .map(
-            port ->
-                new ClusterParts(object, name, ServerPort.ofEndpoint(cluster), port, parts)
-                    .withPods(cluster.getPodCidrs())
-                    .desired())
+        .map(port ->
+            new ClusterParts(object, name, ServerPort.ofEndpoint(cluster), port, parts)
+                .withPods(cluster.getPodCidrs())
+                .desired())
         .orElseGet(() -> DesiredParts.soFar(List.of()));
   }
 

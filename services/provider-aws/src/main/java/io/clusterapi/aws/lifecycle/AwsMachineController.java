@@ -83,13 +83,12 @@ public final class AwsMachineController
     return Marks.owner(object, "Machine")
         .flatMap(owner -> snapshot.view(MachineDesired.class, "Machine", owner.getName()))
         .filter(machine -> !plain && NodeadmAdoption.isNodeadm(machine.getBootstrapRef()))
-        .map(
-            _ ->
-                Diagnosis.at(
-                        "spec.cloudInit.insecureSkipSecretsManager",
-                        "nodeadm reads its bootstrap data only from the instance's user data, and cannot fetch"
-                            + " it from an AWS secret")
-                    .fixInTemplate("set it to true"));
+        .map(_ ->
+            Diagnosis.at(
+                    "spec.cloudInit.insecureSkipSecretsManager",
+                    "nodeadm reads its bootstrap data only from the instance's user data, and cannot fetch"
+                        + " it from an AWS secret")
+                .fixInTemplate("set it to true"));
   }
 
   @Override
@@ -157,10 +156,9 @@ public final class AwsMachineController
     if (instance.filter(part -> part.phase() == PartPhase.INTENDED).isPresent()) {
       new MachineParts(object, context, plan.parts())
           .findMissingSubnet()
-          .ifPresent(
-              why ->
-                  conditions.isFalse(
-                      AwsConditions.INSTANCE, Severity.Warning, "InstanceProvisionFailed", why));
+          .ifPresent(why ->
+              conditions.isFalse(
+                  AwsConditions.INSTANCE, Severity.Warning, "InstanceProvisionFailed", why));
     }
     placement(
         object,

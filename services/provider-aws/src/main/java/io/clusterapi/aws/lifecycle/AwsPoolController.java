@@ -150,26 +150,23 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
     parts
         .part(PartKinds.KEY_LAUNCH_TEMPLATE)
         .filter(PartState::ready)
-        .ifPresent(
-            template -> {
-              current.add(template.attribute(PoolParams.REVISION));
-              PoolParams.read(template.parameters(), PoolParams.LaunchTemplate.class)
-                  .ifPresent(wanted -> current.add(wanted.revision()));
-            });
+        .ifPresent(template -> {
+          current.add(template.attribute(PoolParams.REVISION));
+          PoolParams.read(template.parameters(), PoolParams.LaunchTemplate.class)
+              .ifPresent(wanted -> current.add(wanted.revision()));
+        });
     return state(parts)
-        .map(
-            state ->
-                new Group(
-                    state.capacity(),
-                    state.members().stream().map(member -> instance(member, current)).toList()));
+        .map(state ->
+            new Group(
+                state.capacity(),
+                state.members().stream().map(member -> instance(member, current)).toList()));
   }
 
   private static Optional<PoolParams.GroupState> state(Parts parts) {
     return parts
         .part(PartKinds.KEY_SCALING_GROUP)
-        .flatMap(
-            group ->
-                PoolParams.read(group.attribute(PoolParams.STATE), PoolParams.GroupState.class));
+        .flatMap(group ->
+            PoolParams.read(group.attribute(PoolParams.STATE), PoolParams.GroupState.class));
   }
 
   /**
@@ -184,12 +181,11 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
             Stream.concat(
                     member.addresses().entrySet().stream(),
                     Stream.ofNullable(member.ipv6()).map(ipv6 -> Map.entry("InternalIP", ipv6)))
-                .map(
-                    address ->
-                        Address.newBuilder()
-                            .setType(address.getKey())
-                            .setAddress(address.getValue())
-                            .build())
+                .map(address ->
+                    Address.newBuilder()
+                        .setType(address.getKey())
+                        .setAddress(address.getValue())
+                        .build())
                 .toList())
         .setState(member.state())
         .setRunning(member.state().equals("running"))
@@ -207,24 +203,22 @@ public final class AwsPoolController extends InfraPoolController<AWSMachinePool,
     AWSMachinePoolStatus status = pool.getStatus();
     parts
         .ready(PartKinds.KEY_LAUNCH_TEMPLATE)
-        .ifPresent(
-            template -> {
-              status.launchTemplateID = template.id();
-              status.launchTemplateVersion = template.attribute(PoolParams.VERSION);
-            });
+        .ifPresent(template -> {
+          status.launchTemplateID = template.id();
+          status.launchTemplateVersion = template.attribute(PoolParams.VERSION);
+        });
     state(parts)
-        .ifPresent(
-            state -> {
-              pool.getSpec().providerID = state.arn();
-              pool.getSpec().providerIDList =
-                  state.members().stream()
-                      .map(member -> AwsNames.providerId(member.zone(), member.id()))
-                      .sorted()
-                      .toList();
-              status.ready = true;
-              status.replicas = state.members().size();
-              status.instances = state.members().stream().map(AwsPoolController::status).toList();
-            });
+        .ifPresent(state -> {
+          pool.getSpec().providerID = state.arn();
+          pool.getSpec().providerIDList =
+              state.members().stream()
+                  .map(member -> AwsNames.providerId(member.zone(), member.id()))
+                  .sorted()
+                  .toList();
+          status.ready = true;
+          status.replicas = state.members().size();
+          status.instances = state.members().stream().map(AwsPoolController::status).toList();
+        });
     status.conditions = V1Beta1Conditions.ofObstacle(status.conditions, GROUP_READY, obstacle, now);
   }
 

@@ -15,29 +15,25 @@ final class BalancerLoss {
   static Optional<String> findDeleted(AWSCluster object, String cluster, Parts parts) {
     return findAffected(parts)
         .filter(part -> !part.exists() && Balancer.isHostFixed(object))
-        .map(
-            _ ->
-                ("Load balancer %s no longer exists, but this provider did not delete it."
-                        + " A new load balancer would not get the address %s, which the Nodes and kubeconfigs use."
-                        + " To recover, take an existing etcd snapshot, or copy etcd's data from a control plane"
-                        + " instance if you have none, and restore it into a new Cluster")
-                    .formatted(
-                        Balancer.PRIMARY.nameIn(object, cluster),
-                        Balancer.findHost(object).orElseThrow()));
+        .map(_ ->
+            ("Load balancer %s no longer exists, but this provider did not delete it."
+                    + " A new load balancer would not get the address %s, which the Nodes and kubeconfigs use."
+                    + " To recover, take an existing etcd snapshot, or copy etcd's data from a control plane"
+                    + " instance if you have none, and restore it into a new Cluster")
+                .formatted(
+                    Balancer.PRIMARY.nameIn(object, cluster),
+                    Balancer.findHost(object).orElseThrow()));
   }
 
   /** The message for a load balancer that has replaced the one behind the user's DNS name. */
   static Optional<String> findRecreated(AWSCluster object, Parts parts) {
     return findAffected(parts)
         .filter(part -> part.ready() && !Balancer.isHostFixed(object))
-        .flatMap(
-            part ->
-                Balancer.findHost(object)
-                    .map(
-                        host ->
-                            "Load balancer %s was recreated: update your DNS record for %s to point to %s"
-                                .formatted(
-                                    part.attribute("name"), host, part.attribute("dnsName"))));
+        .flatMap(part ->
+            Balancer.findHost(object)
+                .map(host ->
+                    "Load balancer %s was recreated: update your DNS record for %s to point to %s"
+                        .formatted(part.attribute("name"), host, part.attribute("dnsName"))));
   }
 
   private static Optional<PartState> findAffected(Parts parts) {

@@ -30,10 +30,9 @@ final class BastionReport {
     return parts
         .ready(PartKinds.KEY_BASTION)
         .filter(part -> part.message() == null && AwsMachineController.isStopped(part))
-        .map(
-            part ->
-                "Instance %s is %s: start it, or set spec.bastion.enabled to false"
-                    .formatted(part.id(), part.attribute("state")));
+        .map(part ->
+            "Instance %s is %s: start it, or set spec.bastion.enabled to false"
+                .formatted(part.id(), part.attribute("state")));
   }
 
   private static Instance shown(AWSCluster object, PartState part, Parts parts) {

@@ -159,9 +159,8 @@ final class ClusterReporting {
     // A listener fails because its load balancer does, so the load balancer is the one to name.
     Optional<PartState> problem =
         problems.stream()
-            .filter(
-                part ->
-                    problems.stream().noneMatch(other -> part.inputs().containsKey(other.key())))
+            .filter(part ->
+                problems.stream().noneMatch(other -> part.inputs().containsKey(other.key())))
             .findFirst();
     if (problem.isPresent()) {
       PartState part = problem.get();

@@ -67,12 +67,11 @@ public final class EksClusterController
         new V1Beta1Conditions(status.conditions, snapshot.now())
             .isTrue(V1Beta1Conditions.READY)
             .list();
-    readyPlane.ifPresent(
-        plane -> {
-          object.setSpec(new AWSManagedClusterSpec());
-          object.getSpec().controlPlaneEndpoint = plane.getSpec().controlPlaneEndpoint;
-          status.failureDomains = plane.getStatus().failureDomains;
-        });
+    readyPlane.ifPresent(plane -> {
+      object.setSpec(new AWSManagedClusterSpec());
+      object.getSpec().controlPlaneEndpoint = plane.getSpec().controlPlaneEndpoint;
+      status.failureDomains = plane.getStatus().failureDomains;
+    });
   }
 
   @Override

@@ -156,9 +156,8 @@ public final class EksControlPlaneController
   protected void reportRefusal(
       AWSManagedControlPlane plane, Refusal refusal, ClusterSnapshot snapshot) {
     new EksReporting(plane, snapshot.now())
-        .reportAsNetwork(
-            reporting ->
-                reporting.refused(refusal.condition(), refusal.reason(), refusal.message()));
+        .reportAsNetwork(reporting ->
+            reporting.refused(refusal.condition(), refusal.reason(), refusal.message()));
   }
 
   @Override

@@ -26,8 +26,7 @@ public final class EksPublishing {
         new Published<>(
             NodeadmConfig.class,
             Topics.BOOTSTRAP_DESIRED,
-            (_, meta, acts) ->
-                BootstrapDesired.newBuilder().setMeta(meta).setActs(acts).build(),
+            (_, meta, acts) -> BootstrapDesired.newBuilder().setMeta(meta).setActs(acts).build(),
             Topics.BOOTSTRAP_OBSERVED,
             EksPublishing::observed));
   }

@@ -229,12 +229,11 @@ final class EksReporting {
     List<AddonIssue> issues =
         part.attribute(EksParams.ISSUES)
             .lines()
-            .map(
-                line -> {
-                  AddonIssue issue = new AddonIssue();
-                  issue.message = line;
-                  return issue;
-                })
+            .map(line -> {
+              AddonIssue issue = new AddonIssue();
+              issue.message = line;
+              return issue;
+            })
             .toList();
     state.issues = issues.isEmpty() ? null : issues;
     return state;

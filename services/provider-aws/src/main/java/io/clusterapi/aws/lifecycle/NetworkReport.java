@@ -116,16 +116,15 @@ final class NetworkReport {
       found.stream()
           .filter(part -> part.id().equals(ExistingNetwork.idOf(entry)))
           .findFirst()
-          .ifPresent(
-              part -> {
-                entry.resourceID = part.id();
-                fill(
-                    entry,
-                    part.attribute("cidr"),
-                    part.attribute(Ipv6.RANGE),
-                    part.attribute("zone"),
-                    isPublic(part));
-              });
+          .ifPresent(part -> {
+            entry.resourceID = part.id();
+            fill(
+                entry,
+                part.attribute("cidr"),
+                part.attribute(Ipv6.RANGE),
+                part.attribute("zone"),
+                isPublic(part));
+          });
     }
   }
 
@@ -168,10 +167,8 @@ final class NetworkReport {
     planned.stream()
         .filter(subnet -> parts.ready(subnet.key()).isPresent())
         .sorted(Comparator.comparing(PlannedSubnet::key))
-        .forEach(
-            subnet ->
-                complete(
-                    entries.computeIfAbsent(subnet.id(), _ -> entry(subnet)), subnet, routed));
+        .forEach(subnet ->
+            complete(entries.computeIfAbsent(subnet.id(), _ -> entry(subnet)), subnet, routed));
     network.subnets = List.copyOf(entries.values());
   }
 
@@ -229,13 +226,12 @@ final class NetworkReport {
     Map<String, AWSClusterStatus.SecurityGroup> groups = new TreeMap<>();
     parts
         .ofKind(PartKinds.SECURITY_GROUP)
-        .forEach(
-            part -> {
-              AWSClusterStatus.SecurityGroup group = new AWSClusterStatus.SecurityGroup();
-              group.id = part.id();
-              group.name = part.attribute("name");
-              groups.put(part.key().substring(PartKinds.group("").length()), group);
-            });
+        .forEach(part -> {
+          AWSClusterStatus.SecurityGroup group = new AWSClusterStatus.SecurityGroup();
+          group.id = part.id();
+          group.name = part.attribute("name");
+          groups.put(part.key().substring(PartKinds.group("").length()), group);
+        });
     return groups.isEmpty() ? null : groups;
   }
 

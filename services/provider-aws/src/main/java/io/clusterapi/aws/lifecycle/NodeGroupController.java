@@ -159,19 +159,16 @@ public final class NodeGroupController
     String requested =
         request.map(PoolInstancesDesired::getLaunch).map(PoolLaunch::getVersion).orElse("");
     return state(parts)
-        .map(
-            state ->
-                new Group(
-                    state.capacity(),
-                    state.nodes().stream()
-                        .map(
-                            node ->
-                                PoolInstance.newBuilder(
-                                        AwsPoolController.instance(node.member(), Set.of()))
-                                    .setVersion(version(node, requested))
-                                    .setOutdated(node.outdated())
-                                    .build())
-                        .toList()));
+        .map(state ->
+            new Group(
+                state.capacity(),
+                state.nodes().stream()
+                    .map(node ->
+                        PoolInstance.newBuilder(AwsPoolController.instance(node.member(), Set.of()))
+                            .setVersion(version(node, requested))
+                            .setOutdated(node.outdated())
+                            .build())
+                    .toList()));
   }
 
   /** EKS chooses the patch release, so the requested version counts once the minor one fits. */
@@ -188,9 +185,8 @@ public final class NodeGroupController
   private static Optional<NodeGroupParams.State> state(Parts parts) {
     return parts
         .part(NodeGroupParams.KEY)
-        .flatMap(
-            part ->
-                PoolParams.read(part.attribute(NodeGroupParams.STATE), NodeGroupParams.State.class))
+        .flatMap(part ->
+            PoolParams.read(part.attribute(NodeGroupParams.STATE), NodeGroupParams.State.class))
         .filter(state -> !state.status().equals("CREATING"));
   }
 
@@ -204,22 +200,20 @@ public final class NodeGroupController
     AWSManagedMachinePoolStatus status = pool.getStatus();
     parts
         .ready(PartKinds.KEY_LAUNCH_TEMPLATE)
-        .ifPresent(
-            template -> {
-              status.launchTemplateID = template.id();
-              status.launchTemplateVersion = template.attribute(PoolParams.VERSION);
-            });
+        .ifPresent(template -> {
+          status.launchTemplateID = template.id();
+          status.launchTemplateVersion = template.attribute(PoolParams.VERSION);
+        });
     state(parts)
-        .ifPresent(
-            state -> {
-              pool.getSpec().providerIDList =
-                  state.nodes().stream()
-                      .map(node -> AwsNames.providerId(node.member().zone(), node.member().id()))
-                      .sorted()
-                      .toList();
-              status.ready = true;
-              status.replicas = state.nodes().size();
-            });
+        .ifPresent(state -> {
+          pool.getSpec().providerIDList =
+              state.nodes().stream()
+                  .map(node -> AwsNames.providerId(node.member().zone(), node.member().id()))
+                  .sorted()
+                  .toList();
+          status.ready = true;
+          status.replicas = state.nodes().size();
+        });
     status.conditions = V1Beta1Conditions.ofObstacle(status.conditions, GROUP_READY, obstacle, now);
   }
 

@@ -62,12 +62,11 @@ public final class NodeadmAdoption implements ClusterPlanner {
         .forEach(
             machine -> users.putIfAbsent(machine.getBootstrapRef().getName(), machine.getMeta()));
     List<Effect> effects = new ArrayList<>();
-    users.forEach(
-        (name, user) ->
-            snapshot
-                .sharedNamed(NodeadmConfig.class, name)
-                .filter(config -> isAdoptable(config, user))
-                .ifPresent(config -> effects.add(adopt(config, user, snapshot))));
+    users.forEach((name, user) ->
+        snapshot
+            .sharedNamed(NodeadmConfig.class, name)
+            .filter(config -> isAdoptable(config, user))
+            .ifPresent(config -> effects.add(adopt(config, user, snapshot))));
     return effects;
   }
 
@@ -78,12 +77,11 @@ public final class NodeadmAdoption implements ClusterPlanner {
             && Marks.label(config, Marks.CLUSTER_NAME).isPresent())
         && config.getMetadata().getOwnerReferences().stream()
             .filter(owner -> Boolean.TRUE.equals(owner.getController()))
-            .allMatch(
-                owner ->
-                    owner.getKind().equals(user.getKind())
-                        && owner.getName().equals(user.getName())
-                        && (user.getKind().equals(NodeadmController.POOL)
-                            || owner.getUid().equals(user.getUid())));
+            .allMatch(owner ->
+                owner.getKind().equals(user.getKind())
+                    && owner.getName().equals(user.getName())
+                    && (user.getKind().equals(NodeadmController.POOL)
+                        || owner.getUid().equals(user.getUid())));
   }
 
   private static Effect adopt(NodeadmConfig config, Meta user, ClusterSnapshot snapshot) {

@@ -120,11 +120,10 @@ public final class NodeadmCommands {
           .named(NodeadmConfig.class, command.getName())
           .filter(config -> MachineClaim.holds(config, command.getMachineUid(), snapshot))
           .stream()
-          .<Effect>map(
-              config ->
-                  new Effect.Delete(
-                      config,
-                      new Note(NodeadmReason.BootstrapDiscarded, command.getAct().getMessage())))
+          .<Effect>map(config ->
+              new Effect.Delete(
+                  config,
+                  new Note(NodeadmReason.BootstrapDiscarded, command.getAct().getMessage())))
           .toList();
     }
   }

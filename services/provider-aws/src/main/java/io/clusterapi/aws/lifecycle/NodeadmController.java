@@ -135,11 +135,10 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
         && NodeadmAdoption.names(pool).stream()
             .flatMap(name -> snapshot.named(NodeadmConfig.class, name).stream())
             .filter(config -> !Marks.deleting(config) && !Marks.paused(config, Optional.empty()))
-            .filter(
-                config ->
-                    Marks.owner(config, POOL)
-                        .filter(owner -> owner.getName().equals(pool.getMeta().getName()))
-                        .isPresent())
+            .filter(config ->
+                Marks.owner(config, POOL)
+                    .filter(owner -> owner.getName().equals(pool.getMeta().getName()))
+                    .isPresent())
             .flatMap(config -> Marks.annotation(config, READ_FOR).stream())
             .anyMatch(read -> !read.equals(pool.getLaunch().getBootstrapRevision()));
   }
@@ -149,11 +148,10 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
       NodeadmConfig config, Optional<PoolInstancesDesired> pool) {
     return pool.map(PoolInstancesDesired::getLaunch)
         .map(PoolLaunch::getBootstrapRevision)
-        .filter(
-            _ ->
-                Marks.annotation(config, READ_FOR).isPresent()
-                    || (config.getSpec() != null
-                        && !NodeadmData.findSecrets(config.getSpec()).isEmpty()));
+        .filter(_ ->
+            Marks.annotation(config, READ_FOR).isPresent()
+                || (config.getSpec() != null
+                    && !NodeadmData.findSecrets(config.getSpec()).isEmpty()));
   }
 
   /** A missing Secret is reported, but must not keep the pool from scaling. */
@@ -174,11 +172,10 @@ public final class NodeadmController implements Controller<NodeadmConfig> {
     Optional<String> name = Marks.annotation(scope.object(), NodeadmCommands.UNFILLED);
     Optional<NodeadmConfigTemplate> template =
         name.flatMap(wanted -> scope.snapshot().sharedNamed(NodeadmConfigTemplate.class, wanted));
-    template.ifPresent(
-        found -> {
-          NodeadmCommands.fill(scope.object(), found);
-          scope.because(Note.of(LifecycleReason.TemplateCloned, "Cloned from %s", name.get()));
-        });
+    template.ifPresent(found -> {
+      NodeadmCommands.fill(scope.object(), found);
+      scope.because(Note.of(LifecycleReason.TemplateCloned, "Cloned from %s", name.get()));
+    });
     return name.filter(_ -> template.isEmpty())
         .map(
             "Cannot clone NodeadmConfigTemplate %s, because it does not exist: apply it"

@@ -93,12 +93,11 @@ final class PrincipalUsage {
     // As upstream: without an AWSClusterControllerIdentity all namespaces are allowed.
     return snapshot
         .clusterScoped(AWSClusterControllerIdentity.class, identity.name())
-        .flatMap(
-            found ->
-                permission(
-                    identity,
-                    found.getSpec() == null ? null : found.getSpec().allowedNamespaces,
-                    snapshot));
+        .flatMap(found ->
+            permission(
+                identity,
+                found.getSpec() == null ? null : found.getSpec().allowedNamespaces,
+                snapshot));
   }
 
   private static Optional<AwsIdentity> source(AwsIdentity identity, ClusterSnapshot snapshot) {

@@ -50,12 +50,10 @@ final class Unsupported {
         .or(() -> otherBalancer(cluster, parts))
         .or(() -> exchanged(cluster, parts))
         .or(() -> made ? tooSmall(cluster, parts) : Optional.empty())
-        .or(
-            () ->
-                ExistingNetwork.isUsed(cluster, parts)
-                    ? existing(cluster, parts)
-                        .or(() -> first(AWSClusterLimits.findInExistingVpc(tree)))
-                    : Optional.empty())
+        .or(() ->
+            ExistingNetwork.isUsed(cluster, parts)
+                ? existing(cluster, parts).or(() -> first(AWSClusterLimits.findInExistingVpc(tree)))
+                : Optional.empty())
         .or(() -> UnsupportedIpv6.in(cluster, parts));
   }
 
@@ -85,15 +83,14 @@ final class Unsupported {
     return parts
         .part(PartKinds.KEY_LOAD_BALANCER)
         .filter(made -> !made.kind().equals(kind))
-        .flatMap(
-            _ ->
-                refuse(
-                    AwsConditions.LOAD_BALANCER,
-                    Diagnosis.at(
-                            "spec.controlPlaneLoadBalancer.loadBalancerType",
-                            "the type of the existing load balancer cannot change to %s"
-                                .formatted(type))
-                        .fix("restore the previous value")));
+        .flatMap(_ ->
+            refuse(
+                AwsConditions.LOAD_BALANCER,
+                Diagnosis.at(
+                        "spec.controlPlaneLoadBalancer.loadBalancerType",
+                        "the type of the existing load balancer cannot change to %s"
+                            .formatted(type))
+                    .fix("restore the previous value")));
   }
 
   /**
@@ -124,14 +121,13 @@ final class Unsupported {
     return Balancer.of(object).stream()
         .filter(which -> which.listeners(object).stream().anyMatch(one -> one.port == port))
         .findFirst()
-        .flatMap(
-            which ->
-                refuse(
-                    AwsConditions.LOAD_BALANCER,
-                    Diagnosis.at(
-                            "%s.additionalListeners[%d].port".formatted(which.field(), port),
-                            "the Kubernetes API already uses this port")
-                        .fix("choose another")));
+        .flatMap(which ->
+            refuse(
+                AwsConditions.LOAD_BALANCER,
+                Diagnosis.at(
+                        "%s.additionalListeners[%d].port".formatted(which.field(), port),
+                        "the Kubernetes API already uses this port")
+                    .fix("choose another")));
   }
 
   /** Only AWS knows how many zones the region has. */

@@ -195,15 +195,14 @@ final class BalancerParts {
       declared.subnets.stream()
           .filter(id -> !keys.containsKey(id))
           .distinct()
-          .forEach(
-              id ->
-                  specs.add(
-                      PartSpec.of(
-                              which.key(OWN_SUBNET + id),
-                              PartKinds.BALANCER_SUBNET,
-                              new Params.BalancerSubnet(id))
-                          .dependsOn(KEY_VPC)
-                          .lookedUp()));
+          .forEach(id ->
+              specs.add(
+                  PartSpec.of(
+                          which.key(OWN_SUBNET + id),
+                          PartKinds.BALANCER_SUBNET,
+                          new Params.BalancerSubnet(id))
+                      .dependsOn(KEY_VPC)
+                      .lookedUp()));
     }
     String group = PartKinds.group(SecurityRules.API_LB);
     PartSpec balancer =

@@ -89,18 +89,17 @@ public final class BucketParts {
             .flatMap(part -> PoolParams.read(part.parameters(), Params.IgnitionObject.class))
             .map(Params.IgnitionObject::path)
             .filter(earlier -> earlier.startsWith(bucket.name + "/"))
-            .orElseGet(
-                () ->
-                    "%s/%s%s/%s-%s"
-                        .formatted(
-                            bucket.name,
-                            clusterParts
-                                .part(key(bucket))
-                                .map(part -> part.attribute(PREFIX))
-                                .orElse(""),
-                            folder(request.controlPlane()),
-                            machine.getMetadata().getName(),
-                            machine.getMetadata().getUid()));
+            .orElseGet(() ->
+                "%s/%s%s/%s-%s"
+                    .formatted(
+                        bucket.name,
+                        clusterParts
+                            .part(key(bucket))
+                            .map(part -> part.attribute(PREFIX))
+                            .orElse(""),
+                        folder(request.controlPlane()),
+                        machine.getMetadata().getName(),
+                        machine.getMetadata().getUid()));
     return PartSpec.of(
         PartKinds.KEY_IGNITION,
         PartKinds.IGNITION_OBJECT,

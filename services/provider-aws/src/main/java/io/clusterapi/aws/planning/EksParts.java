@@ -79,16 +79,13 @@ public final class EksParts {
     List<String> subnets =
         specs.stream()
             .filter(part -> part.kind().equals(PartKinds.SUBNET))
-            .filter(
-                part ->
-                    PoolParams.read(part.parameters(), Params.Subnet.class)
-                        .filter(subnet -> Regions.isEdgeZone(subnet.zone()))
-                        .isEmpty())
+            .filter(part ->
+                PoolParams.read(part.parameters(), Params.Subnet.class)
+                    .filter(subnet -> Regions.isEdgeZone(subnet.zone()))
+                    .isEmpty())
             .map(PartSpec::key)
-            .filter(
-                key ->
-                    !isTrue(spec.restrictPrivateSubnets)
-                        || key.startsWith(PartKinds.subnet(false, "")))
+            .filter(key ->
+                !isTrue(spec.restrictPrivateSubnets) || key.startsWith(PartKinds.subnet(false, "")))
             .sorted()
             .toList();
     Optional<PartState> made =
@@ -276,10 +273,9 @@ public final class EksParts {
   private boolean mustBeReplaced(AWSManagedControlPlaneSpec.AccessEntry entry, EksWorkers workers) {
     return applied(entryKey(entry), EksParams.AccessEntry.class)
             .map(EksParams.AccessEntry::declared)
-            .filter(
-                old ->
-                    !Objects.equals(old.type, entry.type)
-                        || (old.username != null && entry.username == null))
+            .filter(old ->
+                !Objects.equals(old.type, entry.type)
+                    || (old.username != null && entry.username == null))
             .isPresent()
         && !workers.haveRole(known, entry.principalARN);
   }
@@ -351,9 +347,8 @@ public final class EksParts {
     }
     Map<String, String> all = tagsOf(key);
     Objects.requireNonNullElse(declared.tags, Map.<String, String>of())
-        .forEach(
-            (name, value) ->
-                all.merge(name, value, (own, given) -> AwsTags.isOfProvider(name) ? own : given));
+        .forEach((name, value) ->
+            all.merge(name, value, (own, given) -> AwsTags.isOfProvider(name) ? own : given));
     return Optional.of(
         PartSpec.of(key, EksKinds.IDENTITY_PROVIDER, new EksParams.IdentityProvider(declared, all))
             .dependsOn(EksKinds.KEY_CLUSTER)

@@ -57,16 +57,14 @@ public record EksWorkers(Set<String> profiles, List<Parts> members) {
         .flatMap(part -> PoolParams.read(part.parameters(), EksParams.AccessEntry.class).stream())
         .map(EksParams.AccessEntry::declared)
         .filter(applied -> applied.type != null && !applied.type.equals("standard"))
-        .filter(
-            applied ->
-                declared.stream().noneMatch(one -> one.principalARN.equals(applied.principalARN)))
-        .map(
-            applied -> {
-              AccessEntry kept = new AccessEntry();
-              kept.principalARN = applied.principalARN;
-              kept.type = applied.type;
-              return kept;
-            })
+        .filter(applied ->
+            declared.stream().noneMatch(one -> one.principalARN.equals(applied.principalARN)))
+        .map(applied -> {
+          AccessEntry kept = new AccessEntry();
+          kept.principalARN = applied.principalARN;
+          kept.type = applied.type;
+          return kept;
+        })
         .toList();
   }
 
@@ -82,9 +80,8 @@ public record EksWorkers(Set<String> profiles, List<Parts> members) {
             .flatMap(part -> PoolParams.read(part.parameters(), EksParams.Workload.class).stream())
             .flatMap(applied -> roleMappings(applied.mappings()))
             .filter(applied -> roles.contains(applied.rolearn) && applied.groups.contains(NODES))
-            .filter(
-                applied ->
-                    roleMappings(declared).noneMatch(one -> one.rolearn.equals(applied.rolearn)))
+            .filter(applied ->
+                roleMappings(declared).noneMatch(one -> one.rolearn.equals(applied.rolearn)))
             .map(EksWorkers::forNodesOnly)
             .toList();
     if (kept.isEmpty()) {
@@ -117,9 +114,8 @@ public record EksWorkers(Set<String> profiles, List<Parts> members) {
     return Stream.concat(
             plane.ofKind(EksKinds.NODE_ROLE).map(part -> part.attribute(EksParams.ROLE)),
             members.stream()
-                .flatMap(
-                    parts ->
-                        Stream.concat(parts.ofKind(EksKinds.ROLE), parts.ofKind(EksKinds.OWN_ROLE)))
+                .flatMap(parts ->
+                    Stream.concat(parts.ofKind(EksKinds.ROLE), parts.ofKind(EksKinds.OWN_ROLE)))
                 .map(PartState::id))
         .filter(role -> role != null && !role.isEmpty())
         .map(EksWorkers::withoutPath)

@@ -49,11 +49,10 @@ public final class ExistingNetwork {
     known.ready(KEY_VPC).ifPresent(vpc -> found(vpc).forEach(one -> described.put(one.id(), one)));
     for (PartState part : known.ofKind(PartKinds.SUBNET).filter(PartState::exists).toList()) {
       stored(part)
-          .ifPresent(
-              one -> {
-                described.put(one.id(), one);
-                keys.put(one.id(), part.key());
-              });
+          .ifPresent(one -> {
+            described.put(one.id(), one);
+            keys.put(one.id(), part.key());
+          });
     }
     List<String> listed = subnetIds(object);
     this.added = listed.stream().filter(id -> !described.containsKey(id)).sorted().toList();
@@ -69,12 +68,11 @@ public final class ExistingNetwork {
         subnets.put(keys.get(id), subnet);
       }
     }
-    keys.forEach(
-        (id, key) -> {
-          if (listed.isEmpty() || isInUse(key)) {
-            subnets.putIfAbsent(key, described.get(id));
-          }
-        });
+    keys.forEach((id, key) -> {
+      if (listed.isEmpty() || isInUse(key)) {
+        subnets.putIfAbsent(key, described.get(id));
+      }
+    });
   }
 
   /**
@@ -139,10 +137,9 @@ public final class ExistingNetwork {
       return _ -> true;
     }
     return entries(object)
-            .filter(
-                entry ->
-                    entry.tags == null
-                        || !NetworkSpec.FOR_PODS.equals(entry.tags.get(NetworkSpec.ASSOCIATION)))
+            .filter(entry ->
+                entry.tags == null
+                    || !NetworkSpec.FOR_PODS.equals(entry.tags.get(NetworkSpec.ASSOCIATION)))
             .map(ExistingNetwork::idOf)
             .collect(Collectors.toSet())
         ::contains;
@@ -195,22 +192,20 @@ public final class ExistingNetwork {
     return Stream.of(vpc.attribute("subnets").split(","))
         .map(entry -> entry.split(" "))
         .filter(words -> words.length >= 4)
-        .map(
-            words ->
-                new Subnet(
-                    words[0],
-                    words[1],
-                    words[2].equals("public"),
-                    words[3],
-                    words.length > 4 ? words[4] : null))
+        .map(words ->
+            new Subnet(
+                words[0],
+                words[1],
+                words[2].equals("public"),
+                words[3],
+                words.length > 4 ? words[4] : null))
         .toList();
   }
 
   private static Optional<Subnet> stored(PartState part) {
     return PoolParams.read(part.parameters(), Params.Subnet.class)
-        .map(
-            one ->
-                new Subnet(one.existing(), one.zone(), one.isPublic(), one.cidr(), one.ipv6Cidr()));
+        .map(one ->
+            new Subnet(one.existing(), one.zone(), one.isPublic(), one.cidr(), one.ipv6Cidr()));
   }
 
   /** If a zone has a second subnet of the same kind, its key gets a number. */
@@ -239,23 +234,22 @@ public final class ExistingNetwork {
   List<PartSpec> parts() {
     List<PartSpec> specs = new ArrayList<>();
     lookupOfAdded().ifPresent(specs::add);
-    subnets.forEach(
-        (key, subnet) ->
-            specs.add(
-                PartSpec.of(
-                        key,
-                        PartKinds.SUBNET,
-                        new Params.Subnet(
-                            subnet.cidr(),
-                            subnet.zone(),
-                            subnet.isPublic(),
-                            Map.of(),
-                            subnet.id(),
-                            null,
-                            subnet.ipv6Cidr(),
-                            null))
-                    .dependsOn(KEY_VPC)
-                    .lookedUp()));
+    subnets.forEach((key, subnet) ->
+        specs.add(
+            PartSpec.of(
+                    key,
+                    PartKinds.SUBNET,
+                    new Params.Subnet(
+                        subnet.cidr(),
+                        subnet.zone(),
+                        subnet.isPublic(),
+                        Map.of(),
+                        subnet.id(),
+                        null,
+                        subnet.ipv6Cidr(),
+                        null))
+                .dependsOn(KEY_VPC)
+                .lookedUp()));
     return specs;
   }
 
@@ -289,12 +283,11 @@ public final class ExistingNetwork {
   private Stream<String> candidates(boolean isPublic) {
     Predicate<String> offered = offered(object);
     return subnets.keySet().stream()
-        .filter(
-            key -> {
-              Subnet one = subnets.get(key);
-              return one.isPublic() == isPublic
-                  && offered.test(one.id())
-                  && !Regions.isEdgeZone(one.zone());
-            });
+        .filter(key -> {
+          Subnet one = subnets.get(key);
+          return one.isPublic() == isPublic
+              && offered.test(one.id())
+              && !Regions.isEdgeZone(one.zone());
+        });
   }
 }

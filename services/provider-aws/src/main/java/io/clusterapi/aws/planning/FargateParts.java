@@ -47,11 +47,10 @@ public final class FargateParts {
             spec.profileName,
             subnets(spec, clusterParts),
             spec.selectors.stream()
-                .map(
-                    selector ->
-                        new Selector(
-                            selector.namespace,
-                            new TreeMap<>(Objects.requireNonNullElse(selector.labels, Map.of()))))
+                .map(selector ->
+                    new Selector(
+                        selector.namespace,
+                        new TreeMap<>(Objects.requireNonNullElse(selector.labels, Map.of()))))
                 .toList(),
             new AwsTags(spec.clusterName, object.getMetadata().getUid(), additional)
                 .in(cluster)

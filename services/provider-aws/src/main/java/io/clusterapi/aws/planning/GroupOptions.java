@@ -66,11 +66,10 @@ final class GroupOptions {
     Set<String> names = new LinkedHashSet<>(List.of(group.attribute(PoolParams.HOOKS).split(",")));
     if (group.operation() != null || group.failures() > 0) {
       PoolParams.read(group.parameters(), PoolParams.ScalingGroup.class)
-          .ifPresent(
-              tried -> {
-                Stream.ofNullable(tried.removedHooks()).forEach(names::addAll);
-                names.addAll(names(tried.hooks()));
-              });
+          .ifPresent(tried -> {
+            Stream.ofNullable(tried.removedHooks()).forEach(names::addAll);
+            names.addAll(names(tried.hooks()));
+          });
     }
     names.remove("");
     names(wanted).forEach(names::remove);

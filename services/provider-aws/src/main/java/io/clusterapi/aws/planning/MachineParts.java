@@ -256,12 +256,11 @@ public final class MachineParts {
     int port =
         PoolParams.read(group.parameters(), Params.TargetGroup.class)
             .map(Params.TargetGroup::port)
-            .or(
-                () ->
-                    known
-                        .part(key)
-                        .flatMap(own -> PoolParams.read(own.parameters(), Params.Target.class))
-                        .map(Params.Target::port))
+            .or(() ->
+                known
+                    .part(key)
+                    .flatMap(own -> PoolParams.read(own.parameters(), Params.Target.class))
+                    .map(Params.Target::port))
             .orElse(InfraContract.DEFAULT_PORT);
     return PartSpec.of(key, PartKinds.TARGET, new Params.Target(group.id(), port))
         .dependsOn(KEY_INSTANCE)
@@ -369,11 +368,10 @@ public final class MachineParts {
     String prefix = PartKinds.subnet(Boolean.TRUE.equals(spec.publicIP), "");
     return ExistingNetwork.subnetsForHosts(cluster, clusterParts)
         .filter(part -> part.key().startsWith(prefix))
-        .filter(
-            part ->
-                request.failureDomain().isEmpty()
-                    ? !Regions.isEdgeZone(part.attribute("zone"))
-                    : part.attribute("zone").equals(request.failureDomain()));
+        .filter(part ->
+            request.failureDomain().isEmpty()
+                ? !Regions.isEdgeZone(part.attribute("zone"))
+                : part.attribute("zone").equals(request.failureDomain()));
   }
 
   /** A load balancer forwards only to the zones in which it has a subnet. */
@@ -396,7 +394,8 @@ public final class MachineParts {
           ("This API server would run in %s, but the load balancer forwards only to %s: add"
                   + " a subnet in that zone to spec.controlPlaneLoadBalancer.subnets of the"
                   + " AWSCluster")
-              .formatted(zones.getFirst(), String.join(", ", Balancer.PRIMARY.zones(clusterParts))));
+              .formatted(
+                  zones.getFirst(), String.join(", ", Balancer.PRIMARY.zones(clusterParts))));
     }
     boolean isPublic = Boolean.TRUE.equals(spec.publicIP);
     return Optional.of(

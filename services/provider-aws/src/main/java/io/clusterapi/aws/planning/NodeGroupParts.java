@@ -136,11 +136,8 @@ public final class NodeGroupParts {
     String wanted = template.getLast().parameters();
     return known
         .ready(PartKinds.KEY_LAUNCH_TEMPLATE)
-        .filter(
-            part ->
-                part.operation() == null
-                    && part.failures() == 0
-                    && part.parameters().equals(wanted))
+        .filter(part ->
+            part.operation() == null && part.failures() == 0 && part.parameters().equals(wanted))
         .map(part -> release(part.id(), part.attribute(PoolParams.VERSION)))
         .or(() -> applied(known).map(NodeGroupParams::release));
   }
@@ -157,11 +154,10 @@ public final class NodeGroupParts {
         .flatMap(_ -> applied(known))
         .map(group -> findZones(group.fixed().subnets()))
         .filter(kept -> !kept.isEmpty() && !kept.equals(wanted))
-        .map(
-            kept ->
-                ("spec.failureDomains of the MachinePool: the value is now %s, but EKS cannot move a node"
-                        + " group out of its original zones, %s: restore those zones, or create another pool")
-                    .formatted(String.join(", ", wanted), String.join(", ", kept)));
+        .map(kept ->
+            ("spec.failureDomains of the MachinePool: the value is now %s, but EKS cannot move a node"
+                    + " group out of its original zones, %s: restore those zones, or create another pool")
+                .formatted(String.join(", ", wanted), String.join(", ", kept)));
   }
 
   private Set<String> findZones(List<String> subnets) {
@@ -248,12 +244,11 @@ public final class NodeGroupParts {
         new TreeMap<>(Objects.requireNonNullElse(spec.labels, Map.of())),
         Stream.ofNullable(spec.taints)
             .flatMap(List::stream)
-            .map(
-                taint ->
-                    new NodeGroupParams.Taint(
-                        taint.key,
-                        taint.value,
-                        taint.effect.toUpperCase(Locale.ROOT).replace('-', '_')))
+            .map(taint ->
+                new NodeGroupParams.Taint(
+                    taint.key,
+                    taint.value,
+                    taint.effect.toUpperCase(Locale.ROOT).replace('-', '_')))
             .toList(),
         percent == null ? Objects.requireNonNullElse(number, 1) : null,
         percent,

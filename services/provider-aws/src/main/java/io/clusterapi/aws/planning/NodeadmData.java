@@ -76,9 +76,8 @@ public final class NodeadmData {
     StringBuilder text =
         new StringBuilder(
             "MIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=\"" + boundary + "\"\n");
-    parts.forEach(
-        (type, body) ->
-            text.append("\n--%s\nContent-Type: %s\n\n%s".formatted(boundary, type, body)));
+    parts.forEach((type, body) ->
+        text.append("\n--%s\nContent-Type: %s\n\n%s".formatted(boundary, type, body)));
     return text + "\n--" + boundary + "--\n";
   }
 
@@ -112,12 +111,10 @@ public final class NodeadmData {
     for (JsonNode declared : spec.path("users")) {
       ObjectNode user = rename(declared);
       Optional.ofNullable(user.remove("passwdFrom"))
-          .ifPresent(
-              from ->
-                  user.put(
-                      "passwd",
-                      new String(secrets.get(from.path("secret")), StandardCharsets.UTF_8)
-                          .strip()));
+          .ifPresent(from ->
+              user.put(
+                  "passwd",
+                  new String(secrets.get(from.path("secret")), StandardCharsets.UTF_8).strip()));
       config.withArray("users").add(user);
     }
     for (JsonNode declared : spec.at("/diskSetup/partitions")) {
@@ -148,9 +145,8 @@ public final class NodeadmData {
     ObjectNode renamed = YAML.createObjectNode();
     declared
         .properties()
-        .forEach(
-            field ->
-                renamed.set(NAMES.getOrDefault(field.getKey(), field.getKey()), field.getValue()));
+        .forEach(field ->
+            renamed.set(NAMES.getOrDefault(field.getKey(), field.getKey()), field.getValue()));
     return renamed;
   }
 

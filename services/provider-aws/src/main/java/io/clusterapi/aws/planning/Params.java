@@ -204,8 +204,7 @@ public final class Params {
           eksFamily == null
               ? "%s of owner %s".formatted(namePattern(version), owner)
               : "%s of EKS %s".formatted(eksFamily, version);
-      return Optional.of(ImageQuery.of(account, true, label, this))
-          .filter(_ -> !version.isEmpty());
+      return Optional.of(ImageQuery.of(account, true, label, this)).filter(_ -> !version.isEmpty());
     }
 
     /** The pattern of the names of the images for a Kubernetes version. */

@@ -93,21 +93,19 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
   /** A new object takes the key of a deleted one, so the stored parts do not grow. */
   private static String key(String path, Parts known) {
     return objects(known)
-        .filter(
-            part ->
-                path.equals(part.id())
-                    || PoolParams.read(part.parameters(), Params.IgnitionObject.class)
-                        .filter(stored -> stored.path().equals(path))
-                        .isPresent())
+        .filter(part ->
+            path.equals(part.id())
+                || PoolParams.read(part.parameters(), Params.IgnitionObject.class)
+                    .filter(stored -> stored.path().equals(path))
+                    .isPresent())
         .map(PartState::key)
         .findFirst()
-        .orElseGet(
-            () ->
-                Stream.iterate(0, number -> number + 1)
-                    .map(number -> PartKinds.KEY_IGNITION + "-" + number)
-                    .filter(key -> known.part(key).filter(PartState::exists).isEmpty())
-                    .findFirst()
-                    .orElseThrow());
+        .orElseGet(() ->
+            Stream.iterate(0, number -> number + 1)
+                .map(number -> PartKinds.KEY_IGNITION + "-" + number)
+                .filter(key -> known.part(key).filter(PartState::exists).isEmpty())
+                .findFirst()
+                .orElseThrow());
   }
 
   /**
@@ -135,9 +133,8 @@ record PoolIgnition(AWSMachinePool pool, S3Bucket bucket, Parts clusterParts, Po
     List<PoolParams.Member> members =
         known
             .part(PartKinds.KEY_SCALING_GROUP)
-            .flatMap(
-                group ->
-                    PoolParams.read(group.attribute(PoolParams.STATE), PoolParams.GroupState.class))
+            .flatMap(group ->
+                PoolParams.read(group.attribute(PoolParams.STATE), PoolParams.GroupState.class))
             .map(PoolParams.GroupState::members)
             .orElse(List.of());
     return applied && members.stream().allMatch(member -> member.revision().equals(revision))

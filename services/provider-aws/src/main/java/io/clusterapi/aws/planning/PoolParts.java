@@ -101,9 +101,7 @@ public final class PoolParts {
     return PartSpec.of(PartKinds.KEY_SCALING_GROUP, PartKinds.SCALING_GROUP, group)
         .dependsOn(PartKinds.KEY_LAUNCH_TEMPLATE)
         .after(
-            subnetSearch().filter(_ -> !exists).stream()
-                .map(PartSpec::key)
-                .toArray(String[]::new))
+            subnetSearch().filter(_ -> !exists).stream().map(PartSpec::key).toArray(String[]::new))
         .watched();
   }
 
@@ -192,12 +190,11 @@ public final class PoolParts {
             .filter(part -> part.operation() == null && part.failures() == 0)
             .isPresent();
     return new PoolImages(
-        members.map(
-            all ->
-                all.stream()
-                    .map(PoolParams.Member::image)
-                    .filter(Objects::nonNull)
-                    .collect(Collectors.toSet())),
+        members.map(all ->
+            all.stream()
+                .map(PoolParams.Member::image)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet())),
         findLaunchImage(known).filter(_ -> written).map(PartState::id));
   }
 
@@ -339,22 +336,20 @@ public final class PoolParts {
     return zones().stream()
         .filter(zone -> subnetsIn(zone).isEmpty())
         .findFirst()
-        .map(
-            zone ->
-                (declaresZones()
-                        ? Diagnosis.at("spec.availabilityZones", missing.formatted(type, zone))
-                        : Diagnosis.of(missing.formatted(type, zone))
-                            .within("spec.failureDomains of the MachinePool"))
-                    .fix("use a failure domain of the AWSCluster"))
-        .or(
-            () ->
-                subnets().isEmpty()
-                    ? Optional.of(
-                        Diagnosis.at(
-                                "spec.availabilityZoneSubnetType",
-                                "the cluster has no subnet of type %s".formatted(type))
-                            .fix("choose another type"))
-                    : Optional.empty());
+        .map(zone ->
+            (declaresZones()
+                    ? Diagnosis.at("spec.availabilityZones", missing.formatted(type, zone))
+                    : Diagnosis.of(missing.formatted(type, zone))
+                        .within("spec.failureDomains of the MachinePool"))
+                .fix("use a failure domain of the AWSCluster"))
+        .or(() ->
+            subnets().isEmpty()
+                ? Optional.of(
+                    Diagnosis.at(
+                            "spec.availabilityZoneSubnetType",
+                            "the cluster has no subnet of type %s".formatted(type))
+                        .fix("choose another type"))
+                : Optional.empty());
   }
 
   private boolean declaresZones() {
@@ -385,12 +380,10 @@ public final class PoolParts {
         "all".equals(type) ? List.of(false, true) : List.of("public".equals(type));
     return publics.stream()
         .map(isPublic -> PartKinds.subnet(isPublic, ""))
-        .flatMap(
-            prefix ->
-                ExistingNetwork.subnetsForHosts(network, clusterParts)
-                    .filter(
-                        part -> part.key().startsWith(prefix) && zone.test(zoneOf(part, prefix)))
-                    .map(PartState::id))
+        .flatMap(prefix ->
+            ExistingNetwork.subnetsForHosts(network, clusterParts)
+                .filter(part -> part.key().startsWith(prefix) && zone.test(zoneOf(part, prefix)))
+                .map(PartState::id))
         .toList();
   }
 

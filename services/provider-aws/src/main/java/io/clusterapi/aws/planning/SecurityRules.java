@@ -176,14 +176,9 @@ public final class SecurityRules {
         .flatMap(listener -> Stream.of(listener.port, LoadBalancerType.checkedPort(listener)))
         .distinct()
         .filter(port -> port != serverPort)
-        .forEach(
-            port ->
-                rules.add(
-                    from(
-                        LISTENER_RULE,
-                        port,
-                        port,
-                        forwarded.contains(port) ? sources : vpcRanges)));
+        .forEach(port ->
+            rules.add(
+                from(LISTENER_RULE, port, port, forwarded.contains(port) ? sources : vpcRanges)));
     return rules;
   }
 
@@ -221,15 +216,9 @@ public final class SecurityRules {
           between("IP-in-IP (calico)", "4", -1, 65535, CONTROL_PLANE, NODE));
     }
     return network.cni.cniIngressRules.stream()
-        .map(
-            rule ->
-                between(
-                    rule.description,
-                    rule.protocol,
-                    rule.fromPort,
-                    rule.toPort,
-                    CONTROL_PLANE,
-                    NODE))
+        .map(rule ->
+            between(
+                rule.description, rule.protocol, rule.fromPort, rule.toPort, CONTROL_PLANE, NODE))
         .toList();
   }
 

@@ -37,16 +37,14 @@ public final class ServerPort {
         .filter(PartState::exists)
         .flatMap(group -> PoolParams.read(group.parameters(), Params.TargetGroup.class))
         .map(Params.TargetGroup::port)
-        .or(
-            () ->
-                parts
-                    .ofKind(PartKinds.CLASSIC_LOAD_BALANCER)
-                    .filter(PartState::exists)
-                    .findFirst()
-                    .flatMap(
-                        part ->
-                            PoolParams.read(part.parameters(), Params.ClassicLoadBalancer.class))
-                    .map(Params.ClassicLoadBalancer::serverPort));
+        .or(() ->
+            parts
+                .ofKind(PartKinds.CLASSIC_LOAD_BALANCER)
+                .filter(PartState::exists)
+                .findFirst()
+                .flatMap(
+                    part -> PoolParams.read(part.parameters(), Params.ClassicLoadBalancer.class))
+                .map(Params.ClassicLoadBalancer::serverPort));
   }
 
   private static Optional<Integer> findDeclared(ClusterDesired cluster, ClusterSnapshot snapshot) {

@@ -108,17 +108,16 @@ public final class SubnetLayout {
   private List<PlannedSubnet> declared() {
     return Optional.ofNullable(object.getSpec().network).map(network -> network.subnets).stream()
         .flatMap(List::stream)
-        .map(
-            entry ->
-                new PlannedSubnet(
-                    null,
-                    entry.id,
-                    nameOf(entry),
-                    Cidr.parse(entry.cidrBlock),
-                    entry.availabilityZone,
-                    useOf(entry),
-                    entry.tags == null ? Map.of() : entry.tags,
-                    declaredIpv6(entry)))
+        .map(entry ->
+            new PlannedSubnet(
+                null,
+                entry.id,
+                nameOf(entry),
+                Cidr.parse(entry.cidrBlock),
+                entry.availabilityZone,
+                useOf(entry),
+                entry.tags == null ? Map.of() : entry.tags,
+                declaredIpv6(entry)))
         .toList();
   }
 
@@ -187,10 +186,9 @@ public final class SubnetLayout {
       return List.of();
     }
     return divided.stream()
-        .filter(
-            one ->
-                wanted.stream()
-                    .noneMatch(other -> other.isPlacedAs(one) || other.id().equals(one.id())))
+        .filter(one ->
+            wanted.stream()
+                .noneMatch(other -> other.isPlacedAs(one) || other.id().equals(one.id())))
         .toList();
   }
 
@@ -215,17 +213,16 @@ public final class SubnetLayout {
     String name = cluster + "-" + part.key();
     String ipv6 = applied.map(Params.Subnet::ipv6Cidr).orElse(part.attribute(Ipv6.RANGE));
     return Cidr.usable(applied.map(Params.Subnet::cidr).orElse(part.attribute("cidr")))
-        .map(
-            range ->
-                new PlannedSubnet(
-                    part.key(),
-                    name,
-                    applied.map(one -> one.tags().get("Name")).orElse(name),
-                    range,
-                    zone,
-                    use,
-                    tagsOf(use),
-                    ipv6.isEmpty() ? null : ipv6));
+        .map(range ->
+            new PlannedSubnet(
+                part.key(),
+                name,
+                applied.map(one -> one.tags().get("Name")).orElse(name),
+                range,
+                zone,
+                use,
+                tagsOf(use),
+                ipv6.isEmpty() ? null : ipv6));
   }
 
   /** Gives each entry the key of its part if it has one, and adds the subnets without an entry. */
@@ -238,12 +235,10 @@ public final class SubnetLayout {
           made.stream()
               .filter(one -> one.range().equals(entry.range()))
               .findFirst()
-              .or(
-                  () ->
-                      unlisted.stream()
-                          .filter(
-                              one -> one.id().equals(entry.id()) || one.name().equals(entry.name()))
-                          .findFirst())
+              .or(() ->
+                  unlisted.stream()
+                      .filter(one -> one.id().equals(entry.id()) || one.name().equals(entry.name()))
+                      .findFirst())
               .or(() -> intended.stream().filter(entry::isPlacedAs).findFirst());
       part.ifPresent(unlisted::remove);
       all.add(part.map(entry::as).orElse(entry));

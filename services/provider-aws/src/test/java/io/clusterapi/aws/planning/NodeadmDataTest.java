@@ -17,10 +17,10 @@ class NodeadmDataTest {
         new YAMLMapper()
             .readValue(
                 """
-        files: [{path: /a, defer: true, permissions: "0600", contentFrom: {secret: {name: s, key: file}}}]
-        users: [{name: ops, sshAuthorizedKeys: [key], passwdFrom: {secret: {name: s, key: hash}}}]
-        diskSetup: {partitions: [{device: /dev/b, layout: true, tableType: gpt}]}
-        """,
+                files: [{path: /a, defer: true, permissions: "0600", contentFrom: {secret: {name: s, key: file}}}]
+                users: [{name: ops, sshAuthorizedKeys: [key], passwdFrom: {secret: {name: s, key: hash}}}]
+                diskSetup: {partitions: [{device: /dev/b, layout: true, tableType: gpt}]}
+                """,
                 NodeadmConfigSpec.class);
     Map<JsonNode, byte[]> secrets =
         NodeadmData.findSecrets(spec).stream()
@@ -42,9 +42,9 @@ class NodeadmDataTest {
             new YAMLMapper()
                 .readTree(
                     """
-        write_files: [{path: /a, defer: true, permissions: "0600", content: ZmlsZQ==, encoding: base64}]
-        users: [{name: ops, ssh_authorized_keys: [key], passwd: hash}]
-        disk_setup: {/dev/b: {layout: true, table_type: gpt}}
-        """));
+                    write_files: [{path: /a, defer: true, permissions: "0600", content: ZmlsZQ==, encoding: base64}]
+                    users: [{name: ops, ssh_authorized_keys: [key], passwd: hash}]
+                    disk_setup: {/dev/b: {layout: true, table_type: gpt}}
+                    """));
   }
 }

@@ -183,10 +183,9 @@ public final class ArmCalls {
     return tokens
         .issue(account, audience)
         .onFailure()
-        .transform(
-            failure ->
-                CloudException.findRefusal(failure)
-                    .orElseGet(() -> AzureFailures.of("The login", failure)));
+        .transform(failure ->
+            CloudException.findRefusal(failure)
+                .orElseGet(() -> AzureFailures.of("The login", failure)));
   }
 
   /** All elements of a list, from all its pages. */
@@ -233,13 +232,12 @@ public final class ArmCalls {
   Uni<List<ObjectNode>> sizesIfRegistered(Account account, String location) {
     return listSizes(account, location)
         .onFailure(Registration::missing)
-        .transform(
-            _ ->
-                AzureFailures.exception(
-                    Category.NOT_YET,
-                    "MissingSubscriptionRegistration",
-                    "Azure lists no VM sizes, because the subscription is not registered: run az provider"
-                        + " register --namespace Microsoft.Compute"));
+        .transform(_ ->
+            AzureFailures.exception(
+                Category.NOT_YET,
+                "MissingSubscriptionRegistration",
+                "Azure lists no VM sizes, because the subscription is not registered: run az provider"
+                    + " register --namespace Microsoft.Compute"));
   }
 
   private Uni<List<ObjectNode>> listSizes(Account account, String location) {
@@ -274,12 +272,11 @@ public final class ArmCalls {
             null,
             "Asking for the serial log of " + name(machine))
         .map(answer -> answer.body().path("serialConsoleLogBlobUri").asText(""))
-        .flatMap(
-            blob ->
-                blob.startsWith("https://")
-                        || blob.startsWith(settings.manager(environment(account)) + "/")
-                    ? http.readEnd(blob, mostBytes)
-                    : Uni.createFrom().item(""));
+        .flatMap(blob ->
+            blob.startsWith("https://")
+                    || blob.startsWith(settings.manager(environment(account)) + "/")
+                ? http.readEnd(blob, mostBytes)
+                : Uni.createFrom().item(""));
   }
 
   private <R> Uni<R> registered(Account account, Uni<R> call) {
@@ -329,14 +326,13 @@ public final class ArmCalls {
 
   private Uni<List<ObjectNode>> pages(Account account, String uri, List<ObjectNode> found) {
     return send(account, READ, "GET", uri, Map.of(), null, "Listing " + name(uri))
-        .flatMap(
-            answer -> {
-              for (JsonNode one : answer.body().path("value")) {
-                found.add((ObjectNode) one);
-              }
-              String next = answer.body().path("nextLink").asText("");
-              return next.isEmpty() ? Uni.createFrom().item(found) : pages(account, next, found);
-            });
+        .flatMap(answer -> {
+          for (JsonNode one : answer.body().path("value")) {
+            found.add((ObjectNode) one);
+          }
+          String next = answer.body().path("nextLink").asText("");
+          return next.isEmpty() ? Uni.createFrom().item(found) : pages(account, next, found);
+        });
   }
 
   /** Fails at once while Azure throttles such calls for this resource. */
@@ -350,18 +346,15 @@ public final class ArmCalls {
       String action) {
     String alike = account.identity() + " " + method + " " + uri.replaceFirst("\\?.*", "");
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              Optional<Duration> held = limits.findHold(alike);
-              return held.isPresent()
-                  ? Uni.createFrom().<ArmAnswer>failure(AzureFailures.held(action, held.get()))
-                  : sendInTurn(account, callClass, method, uri, headers, body, action)
-                      .onFailure()
-                      .invoke(
-                          failure ->
-                              AzureFailures.findHold(failure)
-                                  .ifPresent(time -> limits.hold(alike, time)));
-            });
+        .deferred(() -> {
+          Optional<Duration> held = limits.findHold(alike);
+          return held.isPresent()
+              ? Uni.createFrom().<ArmAnswer>failure(AzureFailures.held(action, held.get()))
+              : sendInTurn(account, callClass, method, uri, headers, body, action)
+                  .onFailure()
+                  .invoke(failure ->
+                      AzureFailures.findHold(failure).ifPresent(time -> limits.hold(alike, time)));
+        });
   }
 
   private Uni<ArmAnswer> sendInTurn(
@@ -379,15 +372,14 @@ public final class ArmCalls {
         () ->
             tokens
                 .token(account)
-                .flatMap(
-                    token -> {
-                      Map<String, String> all = new HashMap<>(headers);
-                      all.put("Authorization", "Bearer " + token);
-                      all.put("Accept", "application/json");
-                      String address =
-                          uri.startsWith("/") ? settings.manager(environment(account)) + uri : uri;
-                      return http.send(method, address, all, body == null ? null : body.toString());
-                    })
+                .flatMap(token -> {
+                  Map<String, String> all = new HashMap<>(headers);
+                  all.put("Authorization", "Bearer " + token);
+                  all.put("Accept", "application/json");
+                  String address =
+                      uri.startsWith("/") ? settings.manager(environment(account)) + uri : uri;
+                  return http.send(method, address, all, body == null ? null : body.toString());
+                })
                 .onFailure(ArmCalls::unauthorized)
                 .invoke(_ -> tokens.refused(account)));
   }

@@ -107,19 +107,18 @@ abstract class ArmDriver implements PartDriver {
     String id = id(attempt);
     return calls
         .find(attempt.account(), type, id)
-        .map(
-            found -> {
-              if (found == null) {
-                return Optional.empty();
-              }
-              if (ours(attempt, found) || mayUse(attempt, found)) {
-                return Optional.of(id);
-              }
-              if (attempt.request().verb() == Verb.DELETE) {
-                return Optional.empty();
-              }
-              throw AzureFailures.taken(id, found);
-            });
+        .map(found -> {
+          if (found == null) {
+            return Optional.empty();
+          }
+          if (ours(attempt, found) || mayUse(attempt, found)) {
+            return Optional.of(id);
+          }
+          if (attempt.request().verb() == Verb.DELETE) {
+            return Optional.empty();
+          }
+          throw AzureFailures.taken(id, found);
+        });
   }
 
   @Override
@@ -127,13 +126,12 @@ abstract class ArmDriver implements PartDriver {
     String id = id(attempt);
     return document(attempt)
         .flatMap(body -> calls.create(attempt.account(), type, id, body))
-        .map(
-            answer -> {
-              if (!answer.operation().isEmpty()) {
-                begun.put(id, answer.operation());
-              }
-              return id;
-            });
+        .map(answer -> {
+          if (!answer.operation().isEmpty()) {
+            begun.put(id, answer.operation());
+          }
+          return id;
+        });
   }
 
   @Override
@@ -142,20 +140,19 @@ abstract class ArmDriver implements PartDriver {
     return calls
         .get(account, type, id)
         .call(found -> rejectSuccessor(attempt, id, found))
-        .flatMap(
-            found -> {
-              if (!ours(attempt, found)) {
-                return Uni.createFrom().item(PartOutcome.ready(id, described(found, false)));
-              }
-              return switch (state(found)) {
-                case "Succeeded" -> settle(attempt, id, found);
-                case "Failed", "Canceled" -> failed(attempt, id, found);
-                default ->
-                    pruned(attempt, found).equals(found)
-                        ? Uni.createFrom().item(underWay(id, found))
-                        : Uni.createFrom().<PartOutcome>failure(busy(id));
-              };
-            });
+        .flatMap(found -> {
+          if (!ours(attempt, found)) {
+            return Uni.createFrom().item(PartOutcome.ready(id, described(found, false)));
+          }
+          return switch (state(found)) {
+            case "Succeeded" -> settle(attempt, id, found);
+            case "Failed", "Canceled" -> failed(attempt, id, found);
+            default ->
+                pruned(attempt, found).equals(found)
+                    ? Uni.createFrom().item(underWay(id, found))
+                    : Uni.createFrom().<PartOutcome>failure(busy(id));
+          };
+        });
   }
 
   /** Ends an update or a deletion if the name has passed to another owner's resource. */
@@ -164,16 +161,14 @@ abstract class ArmDriver implements PartDriver {
       return Uni.createFrom().voidItem();
     }
     return isOfSuccessor(attempt, id, found)
-        .invoke(
-            taken -> {
-              if (taken) {
-                throw AzureFailures.exception(
-                    Category.ENDED,
-                    "",
-                    id
-                        + " was deleted; the resource that now has this name belongs to another owner");
-              }
-            });
+        .invoke(taken -> {
+          if (taken) {
+            throw AzureFailures.exception(
+                Category.ENDED,
+                "",
+                id + " was deleted; the resource that now has this name belongs to another owner");
+          }
+        });
   }
 
   /** A resource without tags overrides this, and reads the resource that it belongs to. */
@@ -188,13 +183,12 @@ abstract class ArmDriver implements PartDriver {
   protected final Uni<Boolean> isAnothers(PartTry attempt, ArmType holder, String id) {
     return calls
         .find(attempt.account(), holder, id)
-        .map(
-            found ->
-                found != null
-                    && (found.path("tags").has(AzureTags.OWNER_UID)
-                        ? AzureTags.hasAnotherOwner(found, attempt.owner().mark(), attempt.key())
-                        : attempt.request().verb() == Verb.DELETE
-                            && !AzureTags.isOwned(found, attempt.owner().cluster())));
+        .map(found ->
+            found != null
+                && (found.path("tags").has(AzureTags.OWNER_UID)
+                    ? AzureTags.hasAnotherOwner(found, attempt.owner().mark(), attempt.key())
+                    : attempt.request().verb() == Verb.DELETE
+                        && !AzureTags.isOwned(found, attempt.owner().cluster())));
   }
 
   /** The resource without the values that have left its declaration. */
@@ -242,13 +236,12 @@ abstract class ArmDriver implements PartDriver {
             id,
             Documents.merged(pruned(attempt, found), wanted),
             found.path("etag").asText(""))
-        .map(
-            answer -> {
-              if (!answer.operation().isEmpty()) {
-                begun.put(id, answer.operation());
-              }
-              return underWay(id, found);
-            });
+        .map(answer -> {
+          if (!answer.operation().isEmpty()) {
+            begun.put(id, answer.operation());
+          }
+          return underWay(id, found);
+        });
   }
 
   /** Reports that Azure accepted the request but could not fulfil it. */
@@ -275,11 +268,10 @@ abstract class ArmDriver implements PartDriver {
     return calls
         .operation(account, operation)
         .map(answer -> answer.path("error"))
-        .map(
-            error ->
-                error.isMissingNode()
-                    ? unknown
-                    : error.path("code").asText() + ": " + error.path("message").asText())
+        .map(error ->
+            error.isMissingNode()
+                ? unknown
+                : error.path("code").asText() + ": " + error.path("message").asText())
         .onFailure()
         .recoverWithItem(unknown);
   }
@@ -308,28 +300,24 @@ abstract class ArmDriver implements PartDriver {
     return calls
         .find(attempt.account(), type, id)
         .call(found -> rejectSuccessor(attempt, id, found))
-        .flatMap(
-            found -> {
-              if (found != null) {
-                shown(id);
-              }
-              boolean hidden = found == null && attempt.mayBeUnlisted() && madeHere(attempt);
-              if (found == null && !hidden && mayBeHidden(id)) {
-                return Uni.createFrom().failure(lookingAgain(id));
-              }
-              if (!hidden && (found == null || !removable(attempt, found))) {
-                return Uni.createFrom().item(PartOutcome.gone());
-              }
-              if (!hidden && state(found).equals("Deleting")) {
-                return Uni.createFrom().item(PartOutcome.going(id));
-              }
-              return holdsOthers(attempt, id)
-                  .flatMap(
-                      keep ->
-                          keep
-                              ? Uni.createFrom().item(PartOutcome.gone())
-                              : requestDeletion(attempt, id));
-            });
+        .flatMap(found -> {
+          if (found != null) {
+            shown(id);
+          }
+          boolean hidden = found == null && attempt.mayBeUnlisted() && madeHere(attempt);
+          if (found == null && !hidden && mayBeHidden(id)) {
+            return Uni.createFrom().failure(lookingAgain(id));
+          }
+          if (!hidden && (found == null || !removable(attempt, found))) {
+            return Uni.createFrom().item(PartOutcome.gone());
+          }
+          if (!hidden && state(found).equals("Deleting")) {
+            return Uni.createFrom().item(PartOutcome.going(id));
+          }
+          return holdsOthers(attempt, id)
+              .flatMap(keep ->
+                  keep ? Uni.createFrom().item(PartOutcome.gone()) : requestDeletion(attempt, id));
+        });
   }
 
   /** Only a resource that may belong to somebody else is read. */
@@ -440,12 +428,11 @@ abstract class ArmDriver implements PartDriver {
 
   private Uni<Sighting> broken(Account account, PartWatchRequest part) {
     return reason(account, part.attributes().get(OPERATION))
-        .map(
-            why ->
-                Sighting.broken(
-                    part.id(),
-                    "ProvisioningFailed",
-                    "Azure could not create %s: %s".formatted(part.id(), why)));
+        .map(why ->
+            Sighting.broken(
+                part.id(),
+                "ProvisioningFailed",
+                "Azure could not create %s: %s".formatted(part.id(), why)));
   }
 
   /**

@@ -40,27 +40,24 @@ final class ArmObserver {
    */
   Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     Map<String, List<PartWatchRequest>> lists = new TreeMap<>();
-    parts.forEach(
-        part ->
-            lists
-                .computeIfAbsent(ArmType.key(ArmType.listOf(part.id())), _ -> new ArrayList<>())
-                .add(part));
+    parts.forEach(part ->
+        lists
+            .computeIfAbsent(ArmType.key(ArmType.listOf(part.id())), _ -> new ArrayList<>())
+            .add(part));
     return Multi.createFrom()
         .iterable(lists.values())
         .onItem()
-        .transformToUniAndConcatenate(
-            some ->
-                observeList(account, some)
-                    .onFailure(ArmObserver::isThrottled)
-                    .recoverWithItem(List.of()))
+        .transformToUniAndConcatenate(some ->
+            observeList(account, some)
+                .onFailure(ArmObserver::isThrottled)
+                .recoverWithItem(List.of()))
         .collect()
         .asList()
-        .map(
-            all -> {
-              List<Sighting> flat = new ArrayList<>();
-              all.forEach(flat::addAll);
-              return flat;
-            });
+        .map(all -> {
+          List<Sighting> flat = new ArrayList<>();
+          all.forEach(flat::addAll);
+          return flat;
+        });
   }
 
   /** A throttled resource must not hide those of other groups. */
@@ -79,18 +76,17 @@ final class ArmObserver {
                 .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
                 .recoverWithItem(List.of())
                 .invoke(found -> longLists.note(list, found.size()));
-    return listed.flatMap(
-        found -> {
-          Map<String, ObjectNode> byId = new HashMap<>();
-          found.forEach(one -> byId.put(ArmType.key(one.path("id").asText()), one));
-          return Multi.createFrom()
-              .iterable(parts)
-              .onItem()
-              .transformToUniAndConcatenate(
-                  part -> sighting(account, part, byId.get(ArmType.key(part.id()))))
-              .collect()
-              .asList();
-        });
+    return listed.flatMap(found -> {
+      Map<String, ObjectNode> byId = new HashMap<>();
+      found.forEach(one -> byId.put(ArmType.key(one.path("id").asText()), one));
+      return Multi.createFrom()
+          .iterable(parts)
+          .onItem()
+          .transformToUniAndConcatenate(
+              part -> sighting(account, part, byId.get(ArmType.key(part.id()))))
+          .collect()
+          .asList();
+    });
   }
 
   private Uni<List<ObjectNode>> byName(Account account, List<PartWatchRequest> parts) {
@@ -114,16 +110,13 @@ final class ArmObserver {
     // gone.
     return calls
         .find(account, type, part.id())
-        .flatMap(
-            again ->
-                again == null || isReplaced(part, again)
-                    ? Uni.createFrom()
-                        .item(
-                            Sighting.of(
-                                part.id(),
-                                again == null ? Presence.GONE : Presence.UNKNOWN,
-                                Map.of()))
-                    : judge.apply(part, again));
+        .flatMap(again ->
+            again == null || isReplaced(part, again)
+                ? Uni.createFrom()
+                    .item(
+                        Sighting.of(
+                            part.id(), again == null ? Presence.GONE : Presence.UNKNOWN, Map.of()))
+                : judge.apply(part, again));
   }
 
   private static boolean isReplaced(PartWatchRequest part, ObjectNode found) {

@@ -35,10 +35,9 @@ public final class AzureHostInventory implements HostInventory {
             : Stream.of(ArmType.MACHINE, ArmType.SCALE_SET, ArmType.NETWORK);
     return types
         .flatMap(type -> list(account, type).stream())
-        .filter(
-            found ->
-                found.path("tags").has(AzureTags.OWNER_UID)
-                    && !ArmDriver.state(found).equals("Deleting"))
+        .filter(found ->
+            found.path("tags").has(AzureTags.OWNER_UID)
+                && !ArmDriver.state(found).equals("Deleting"))
         .filter(found -> !isMadeByAks(found))
         .map(AzureHostInventory::describe)
         .toList();

@@ -91,31 +91,26 @@ public final class AzureHttp implements AutoCloseable {
   /** Reads the end of a blob at a signed address. Its failures do not contain the address. */
   Uni<String> readEnd(String blob, int mostBytes) {
     return readRange(blob, 0, 0)
-        .map(
-            first ->
-                Long.parseLong(first.response().getHeader("Content-Range").replaceFirst(".*/", "")))
+        .map(first ->
+            Long.parseLong(first.response().getHeader("Content-Range").replaceFirst(".*/", "")))
         .flatMap(size -> readRange(blob, Math.max(0, size - mostBytes), size - 1))
         .map(end -> end.body().toString(StandardCharsets.UTF_8))
         .onFailure(failure -> !(failure instanceof ArmFailure))
-        .transform(
-            failure ->
-                new IllegalStateException(
-                    "The storage account cannot be read: "
-                        + PlainWords.known(failure).orElse("its response is invalid")));
+        .transform(failure ->
+            new IllegalStateException(
+                "The storage account cannot be read: "
+                    + PlainWords.known(failure).orElse("its response is invalid")));
   }
 
   private Uni<WholeAnswer> readRange(String blob, long first, long last) {
     return Uni.createFrom()
-        .<WholeAnswer>deferred(
-            () ->
-                exchange(
-                    prepare("GET", blob, Map.of("Range", "bytes=" + first + "-" + last)), null))
-        .invoke(
-            answer -> {
-              if (answer.code() != 206) {
-                throw refusal(answer, Mapper.json().createObjectNode());
-              }
-            });
+        .<WholeAnswer>deferred(() ->
+            exchange(prepare("GET", blob, Map.of("Range", "bytes=" + first + "-" + last)), null))
+        .invoke(answer -> {
+          if (answer.code() != 206) {
+            throw refusal(answer, Mapper.json().createObjectNode());
+          }
+        });
   }
 
   private static ArmAnswer read(WholeAnswer answer) {

@@ -71,17 +71,15 @@ public final class AzureInheritance implements Inheritance {
     // Other disks are volumes of the workload cluster.
     Stream.concat(Stream.of(storage.path("osDisk")), storage.path("dataDisks").valueStream())
         .filter(disk -> disk.path("name").asText().startsWith(found.path("name").asText() + "_"))
-        .filter(
-            disk ->
-                !disk.path("deleteOption").asText().equals("Delete")
-                    && disk.path("managedDisk").has("id"))
-        .forEach(
-            disk ->
-                named.add(
-                    Named.of(
-                        "disk-" + disk.path("name").asText(),
-                        ArmType.DISK.part(),
-                        PartOutcome.ready(disk.at("/managedDisk/id").asText(), Map.of()))));
+        .filter(disk ->
+            !disk.path("deleteOption").asText().equals("Delete")
+                && disk.path("managedDisk").has("id"))
+        .forEach(disk ->
+            named.add(
+                Named.of(
+                    "disk-" + disk.path("name").asText(),
+                    ArmType.DISK.part(),
+                    PartOutcome.ready(disk.at("/managedDisk/id").asText(), Map.of()))));
     return named;
   }
 
@@ -129,15 +127,13 @@ public final class AzureInheritance implements Inheritance {
     JsonNode tags = read(attempt.request().parameters()).at("/body/tags");
     return calls
         .get(attempt.account(), tagged.get(), id)
-        .flatMap(
-            found -> {
-              boolean owned =
-                  tagged.get() == ArmType.DISK
-                      || AzureTags.isOwned(found, attempt.owner().cluster());
-              return owned && tags.isObject() && !Documents.covers(found.path("tags"), tags)
-                  ? calls.mergeTags(attempt.account(), id, tags).replaceWithVoid()
-                  : Uni.createFrom().voidItem();
-            });
+        .flatMap(found -> {
+          boolean owned =
+              tagged.get() == ArmType.DISK || AzureTags.isOwned(found, attempt.owner().cluster());
+          return owned && tags.isObject() && !Documents.covers(found.path("tags"), tags)
+              ? calls.mergeTags(attempt.account(), id, tags).replaceWithVoid()
+              : Uni.createFrom().voidItem();
+        });
   }
 
   private static JsonNode read(String parameters) {

@@ -97,9 +97,8 @@ public final class AzureReader implements CloudReader {
             Map.entry("NAT gateways", ArmType.NAT_GATEWAY),
             Map.entry("public IP addresses", ArmType.PUBLIC_ADDRESS),
             Map.entry("load balancers", ArmType.LOAD_BALANCER))
-        .map(
-            type ->
-                new ResourceSearch(type.getKey(), () -> search(account, type.getValue(), cluster)))
+        .map(type ->
+            new ResourceSearch(type.getKey(), () -> search(account, type.getValue(), cluster)))
         .toList();
   }
 
@@ -163,10 +162,9 @@ public final class AzureReader implements CloudReader {
         .orElseGet(() -> Uni.createFrom().item(account))
         .call(known -> tokens.token(known))
         .onFailure()
-        .transform(
-            failure ->
-                CloudException.findRefusal(failure)
-                    .orElseGet(() -> AzureFailures.of("The login", failure)));
+        .transform(failure ->
+            CloudException.findRefusal(failure)
+                .orElseGet(() -> AzureFailures.of("The login", failure)));
   }
 
   private Uni<List<String>> missing(Account account, List<String> subnets) {

@@ -32,14 +32,12 @@ final class CapacityDriver extends LookedUpDriver {
   public Uni<PartOutcome> configure(PartTry attempt, String name) {
     return offers
         .of(attempt.account(), attempt.parameters(Capacity.Size.class).region())
-        .map(
-            offer ->
-                Optional.ofNullable(offer.sizes().get(name.toLowerCase(Locale.ROOT)))
-                    .filter(size -> size.cpus() > 0))
-        .map(
-            size ->
-                PartOutcome.ready(
-                    name, size.map(found -> capacity(found).attributes()).orElse(Map.of())));
+        .map(offer ->
+            Optional.ofNullable(offer.sizes().get(name.toLowerCase(Locale.ROOT)))
+                .filter(size -> size.cpus() > 0))
+        .map(size ->
+            PartOutcome.ready(
+                name, size.map(found -> capacity(found).attributes()).orElse(Map.of())));
   }
 
   private static Capacity capacity(OfferedSize size) {

@@ -59,13 +59,12 @@ final class CloudConfigDriver implements PartDriver {
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
     return read(attempt)
-        .map(
-            found -> {
-              if (attempt.request().verb() == Verb.ENSURE) {
-                found.ifPresent(secret -> mustBeReadable(attempt, secret));
-              }
-              return found.map(_ -> id(attempt));
-            });
+        .map(found -> {
+          if (attempt.request().verb() == Verb.ENSURE) {
+            found.ifPresent(secret -> mustBeReadable(attempt, secret));
+          }
+          return found.map(_ -> id(attempt));
+        });
   }
 
   // The configuration of one cluster is useless to another. That cluster's deletion removes the
@@ -74,67 +73,62 @@ final class CloudConfigDriver implements PartDriver {
     String cluster = attempt.parameters(Params.CloudConfig.class).owner();
     Marks.label(secret, Marks.CLUSTER_NAME)
         .filter(other -> !other.equals(cluster))
-        .ifPresent(
-            other -> {
-              throw AzureFailures.exception(
-                  Category.INVALID,
-                  "",
-                  ("Secret %s already belongs to cluster %s, and two clusters cannot share the machine"
-                          + " template that the Secret is named after: give the machines of cluster %s their own template")
-                      .formatted(id(attempt), other, cluster));
-            });
+        .ifPresent(other -> {
+          throw AzureFailures.exception(
+              Category.INVALID,
+              "",
+              ("Secret %s already belongs to cluster %s, and two clusters cannot share the machine"
+                      + " template that the Secret is named after: give the machines of cluster %s their own template")
+                  .formatted(id(attempt), other, cluster));
+        });
   }
 
   @Override
   public Uni<String> create(PartTry attempt) {
     return wanted(attempt, "")
         .flatMap(secret -> classified(secrets.create(secret)))
-        .map(
-            made -> {
-              if (!made) {
-                throw AzureFailures.exception(
-                    Category.ALREADY_EXISTS, "", "Secret " + id(attempt) + " was just created");
-              }
-              return id(attempt);
-            });
+        .map(made -> {
+          if (!made) {
+            throw AzureFailures.exception(
+                Category.ALREADY_EXISTS, "", "Secret " + id(attempt) + " was just created");
+          }
+          return id(attempt);
+        });
   }
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     PartOutcome ready = PartOutcome.ready(id, Map.of());
     return read(attempt)
-        .flatMap(
-            found -> {
-              if (found.isEmpty()) {
-                throw AzureFailures.exception(
-                    Category.NOT_FOUND, "", "Secret " + id + " does not exist");
-              }
-              if (!ours(attempt, found.get())) {
-                return Uni.createFrom().item(ready);
-              }
-              return wanted(attempt, passwordIn(found.get()))
-                  .flatMap(
-                      secret -> {
-                        if (secret.getData().equals(found.get().getData())) {
-                          return Uni.createFrom().item(ready);
-                        }
-                        secret
-                            .getMetadata()
-                            .setResourceVersion(found.get().getMetadata().getResourceVersion());
-                        return classified(secrets.replace(secret)).replaceWith(ready);
-                      });
-            });
+        .flatMap(found -> {
+          if (found.isEmpty()) {
+            throw AzureFailures.exception(
+                Category.NOT_FOUND, "", "Secret " + id + " does not exist");
+          }
+          if (!ours(attempt, found.get())) {
+            return Uni.createFrom().item(ready);
+          }
+          return wanted(attempt, passwordIn(found.get()))
+              .flatMap(secret -> {
+                if (secret.getData().equals(found.get().getData())) {
+                  return Uni.createFrom().item(ready);
+                }
+                secret
+                    .getMetadata()
+                    .setResourceVersion(found.get().getMetadata().getResourceVersion());
+                return classified(secrets.replace(secret)).replaceWith(ready);
+              });
+        });
   }
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     Params.CloudConfig config = attempt.parameters(Params.CloudConfig.class);
     return read(attempt)
-        .flatMap(
-            found ->
-                found.filter(secret -> ours(attempt, secret)).isEmpty()
-                    ? Uni.createFrom().voidItem()
-                    : classified(secrets.delete(config.namespace(), config.name())))
+        .flatMap(found ->
+            found.filter(secret -> ours(attempt, secret)).isEmpty()
+                ? Uni.createFrom().voidItem()
+                : classified(secrets.delete(config.namespace(), config.name())))
         .map(_ -> PartOutcome.gone());
   }
 
@@ -144,14 +138,13 @@ final class CloudConfigDriver implements PartDriver {
     return calls
         .logIn(account)
         .chain(() -> password(account))
-        .flatMap(
-            password ->
-                Multi.createFrom()
-                    .iterable(parts)
-                    .onItem()
-                    .transformToUniAndConcatenate(part -> look(part, password))
-                    .collect()
-                    .asList());
+        .flatMap(password ->
+            Multi.createFrom()
+                .iterable(parts)
+                .onItem()
+                .transformToUniAndConcatenate(part -> look(part, password))
+                .collect()
+                .asList());
   }
 
   /** A changed Secret causes an observation at once, so these only make up for a lost notice. */
@@ -163,25 +156,22 @@ final class CloudConfigDriver implements PartDriver {
   /** Each part gets an answer, since a restored plane holds a cluster with an unchecked part. */
   private Uni<Sighting> look(PartWatchRequest part, String password) {
     return hasOtherPassword(part, password)
-        .map(
-            other ->
-                other
-                    ? Sighting.drift(part.id(), Map.of(), "The identity has a new password")
-                    : Sighting.of(part.id(), Sighting.Presence.READY, Map.of()));
+        .map(other ->
+            other
+                ? Sighting.drift(part.id(), Map.of(), "The identity has a new password")
+                : Sighting.of(part.id(), Sighting.Presence.READY, Map.of()));
   }
 
   private Uni<Boolean> hasOtherPassword(PartWatchRequest part, String password) {
     String[] name = part.id().split("/", 2);
     return secrets
         .read(name[0], name[1])
-        .map(
-            found ->
-                found
-                    .filter(
-                        secret -> Marks.annotation(secret, OWNER).equals(Optional.of(part.mark())))
-                    .map(CloudConfigDriver::passwordIn)
-                    .filter(copy -> !copy.isEmpty() && !copy.equals(password))
-                    .isPresent());
+        .map(found ->
+            found
+                .filter(secret -> Marks.annotation(secret, OWNER).equals(Optional.of(part.mark())))
+                .map(CloudConfigDriver::passwordIn)
+                .filter(copy -> !copy.isEmpty() && !copy.equals(password))
+                .isPresent());
   }
 
   private static String passwordIn(Secret secret) {
@@ -217,11 +207,10 @@ final class CloudConfigDriver implements PartDriver {
       return Uni.createFrom().item(secret(attempt, config, ""));
     }
     return password(attempt.account())
-        .call(
-            password ->
-                password.isEmpty() || password.equals(copy)
-                    ? Uni.createFrom().voidItem()
-                    : requireLent(attempt, config.namespace()))
+        .call(password ->
+            password.isEmpty() || password.equals(copy)
+                ? Uni.createFrom().voidItem()
+                : requireLent(attempt, config.namespace()))
         .map(password -> secret(attempt, config, password));
   }
 
@@ -233,21 +222,20 @@ final class CloudConfigDriver implements PartDriver {
     }
     return credentials
         .identity(name[0], name[1])
-        .invoke(
-            identity -> {
-              var allowed = identity.getSpec().allowedNamespaces;
-              if (allowed == null || allowed.list == null || !allowed.list.contains(namespace)) {
-                throw OperationFailure.throttled(
-                        CloudConfig.PASSWORD_NOT_LENT,
-                        ("Secret %s must contain the password of AzureClusterIdentity %s, but the provider copies"
-                                + " that password only to namespaces in the identity's spec.allowedNamespaces.list: have"
-                                + " the namespace %s added to that list, give the machines a managed identity, or create"
-                                + " that Secret yourself")
-                            .formatted(id(attempt), attempt.account().identity(), namespace),
-                        Duration.ofSeconds(30))
-                    .untilChangeOf(CredentialChanges.identity(name[1]));
-              }
-            });
+        .invoke(identity -> {
+          var allowed = identity.getSpec().allowedNamespaces;
+          if (allowed == null || allowed.list == null || !allowed.list.contains(namespace)) {
+            throw OperationFailure.throttled(
+                    CloudConfig.PASSWORD_NOT_LENT,
+                    ("Secret %s must contain the password of AzureClusterIdentity %s, but the provider copies"
+                            + " that password only to namespaces in the identity's spec.allowedNamespaces.list: have"
+                            + " the namespace %s added to that list, give the machines a managed identity, or create"
+                            + " that Secret yourself")
+                        .formatted(id(attempt), attempt.account().identity(), namespace),
+                    Duration.ofSeconds(30))
+                .untilChangeOf(CredentialChanges.identity(name[1]));
+          }
+        });
   }
 
   /** Empty for an identity without one. */
@@ -255,16 +243,15 @@ final class CloudConfigDriver implements PartDriver {
     String[] identity = account.identity().split("/", 2);
     return credentials
         .identity(identity[0], identity[1])
-        .flatMap(
-            found ->
-                found.getSpec().type.contains("ServicePrincipal")
-                        && found.getSpec().clientSecret != null
-                    ? credentials.password(
-                        found.getSpec().clientSecret.namespace == null
-                            ? identity[0]
-                            : found.getSpec().clientSecret.namespace,
-                        found.getSpec().clientSecret.name)
-                    : Uni.createFrom().item(""));
+        .flatMap(found ->
+            found.getSpec().type.contains("ServicePrincipal")
+                    && found.getSpec().clientSecret != null
+                ? credentials.password(
+                    found.getSpec().clientSecret.namespace == null
+                        ? identity[0]
+                        : found.getSpec().clientSecret.namespace,
+                    found.getSpec().clientSecret.name)
+                : Uni.createFrom().item(""));
   }
 
   private static Secret secret(PartTry attempt, Params.CloudConfig config, String password) {
@@ -295,9 +282,8 @@ final class CloudConfigDriver implements PartDriver {
 
   private static <T> Uni<T> classified(Uni<T> call) {
     return call.onFailure(ServiceClient.Failure.class)
-        .transform(
-            failure ->
-                OperationFailure.throttled(
-                    "SecretUnavailable", failure.getMessage(), Duration.ofSeconds(1)));
+        .transform(failure ->
+            OperationFailure.throttled(
+                "SecretUnavailable", failure.getMessage(), Duration.ofSeconds(1)));
   }
 }

@@ -159,11 +159,10 @@ class DocumentDriver extends ArmDriver {
       return super.collateral(attempt, id);
     }
     return isOwn(attempt, id)
-        .flatMap(
-            own ->
-                calls
-                    .contents(attempt.account(), id)
-                    .map(contents -> divide(attempt, id, own, contents)));
+        .flatMap(own ->
+            calls
+                .contents(attempt.account(), id)
+                .map(contents -> divide(attempt, id, own, contents)));
   }
 
   private Collateral divide(PartTry attempt, String group, boolean own, List<ObjectNode> contents) {

@@ -191,10 +191,8 @@ final class FoundScaleSet {
   boolean isChanging() {
     return isListShort()
         || members.stream()
-            .anyMatch(
-                member ->
-                    !AT_REST.contains(member.provisioningState())
-                        || member.power().equals("starting"));
+            .anyMatch(member ->
+                !AT_REST.contains(member.provisioningState()) || member.power().equals("starting"));
   }
 
   private int target(ScaleSet wanted) {

@@ -38,20 +38,19 @@ record ImageReader(ArmCalls calls, Offers offers, Account account, AzureCheck.Im
     String architecture = image.at("/properties/architecture").asText("");
     return offers
         .of(account, wanted.size().location())
-        .map(
-            offer -> {
-              OfferedSize size = offer.sizes().get(wanted.size().size().toLowerCase(Locale.ROOT));
-              if (size == null || size.boots(generation, architecture)) {
-                return FOUND;
-              }
-              return new ImageAnswer(
-                  true,
-                  size.boots(generation, "") ? architecture : "generation " + generation,
-                  SimilarSizes.to(wanted.size(), offer.sizes())
-                      .filter(other -> other.boots(generation, architecture))
-                      .map(OfferedSize::name)
-                      .toList());
-            });
+        .map(offer -> {
+          OfferedSize size = offer.sizes().get(wanted.size().size().toLowerCase(Locale.ROOT));
+          if (size == null || size.boots(generation, architecture)) {
+            return FOUND;
+          }
+          return new ImageAnswer(
+              true,
+              size.boots(generation, "") ? architecture : "generation " + generation,
+              SimilarSizes.to(wanted.size(), offer.sizes())
+                  .filter(other -> other.boots(generation, architecture))
+                  .map(OfferedSize::name)
+                  .toList());
+        });
   }
 
   private Uni<List<String>> listVersions() {
@@ -62,13 +61,12 @@ record ImageReader(ArmCalls calls, Offers offers, Account account, AzureCheck.Im
     return OptionalRead.orElse(
             calls.readAll(account, withApiVersion(definition() + "/versions")),
             List.<ObjectNode>of())
-        .map(
-            all ->
-                all.stream()
-                    .map(version -> version.path("name").asText())
-                    .filter(version -> !version.equals(missing))
-                    .sorted(Alternatives.nearestTo(missing))
-                    .toList());
+        .map(all ->
+            all.stream()
+                .map(version -> version.path("name").asText())
+                .filter(version -> !version.equals(missing))
+                .sorted(Alternatives.nearestTo(missing))
+                .toList());
   }
 
   private boolean isGalleryVersion() {

@@ -49,14 +49,13 @@ final class MachineDriver extends ArmDriver {
     Params.Machine machine = attempt.parameters(Params.Machine.class);
     return bootstrap
         .read(machine.namespace(), machine.secret())
-        .map(
-            data -> {
-              ObjectNode body = machine.body();
-              ObjectNode os = body.withObject("/properties/osProfile");
-              addDataAndKey(os, data, machine.sshKey());
-              WindowsSetup.addPassword(os);
-              return body;
-            });
+        .map(data -> {
+          ObjectNode body = machine.body();
+          ObjectNode os = body.withObject("/properties/osProfile");
+          addDataAndKey(os, data, machine.sshKey());
+          WindowsSetup.addPassword(os);
+          return body;
+        });
   }
 
   /** Completes the osProfile of a virtual machine or a scale set. */
@@ -135,14 +134,12 @@ final class MachineDriver extends ArmDriver {
             Collateral.of(
                 Stream.concat(
                         Stream.of(storage.path("osDisk")), storage.path("dataDisks").valueStream())
-                    .filter(
-                        disk ->
-                            disk.path("deleteOption").asText().equals("Delete")
-                                && !disk.has("diffDiskSettings"))
-                    .map(
-                        disk ->
-                            new CloudResource(
-                                "Microsoft.Compute/disks", disks + disk.path("name").asText(), ""))
+                    .filter(disk ->
+                        disk.path("deleteOption").asText().equals("Delete")
+                            && !disk.has("diffDiskSettings"))
+                    .map(disk ->
+                        new CloudResource(
+                            "Microsoft.Compute/disks", disks + disk.path("name").asText(), ""))
                     .toList(),
                 List.of()));
   }

@@ -42,29 +42,27 @@ final class Registration {
     return client
         .register(service)
         .onFailure(refused -> CloudException.is(refused, Category.UNAUTHORIZED))
-        .transform(
-            _ ->
-                AzureFailures.exception(
-                    Category.UNAUTHORIZED,
-                    "MissingSubscriptionRegistration",
-                    ("Subscription %s is not registered for %s, and %s lacks permission to"
-                            + " register it: run az provider register --namespace %s"
-                            + " --subscription %s")
-                        .formatted(
-                            subscription,
-                            service,
-                            CredentialSecret.describe(account),
-                            service,
-                            subscription)))
-        .flatMap(
-            _ ->
-                Uni.createFrom()
-                    .failure(
-                        AzureFailures.exception(
-                            Category.NOT_YET,
-                            "",
-                            ("Azure is registering subscription %s for %s, which takes a minute or"
-                                    + " two")
-                                .formatted(subscription, service))));
+        .transform(_ ->
+            AzureFailures.exception(
+                Category.UNAUTHORIZED,
+                "MissingSubscriptionRegistration",
+                ("Subscription %s is not registered for %s, and %s lacks permission to"
+                        + " register it: run az provider register --namespace %s"
+                        + " --subscription %s")
+                    .formatted(
+                        subscription,
+                        service,
+                        CredentialSecret.describe(account),
+                        service,
+                        subscription)))
+        .flatMap(_ ->
+            Uni.createFrom()
+                .failure(
+                    AzureFailures.exception(
+                        Category.NOT_YET,
+                        "",
+                        ("Azure is registering subscription %s for %s, which takes a minute or"
+                                + " two")
+                            .formatted(subscription, service))));
   }
 }

@@ -51,21 +51,20 @@ final class RoleAssignmentDriver implements PartDriver {
         .find(attempt.account(), TYPE, wanted.id())
         .onFailure(failure -> deleting && isOutOfReach(failure))
         .recoverWithNull()
-        .map(
-            found -> {
-              if (found != null && wanted.matches(found)) {
-                return Optional.of(wanted.id());
-              }
-              if (found == null || deleting) {
-                return Optional.empty();
-              }
-              throw AzureFailures.exception(
-                  Category.ALREADY_EXISTS,
-                  "",
-                  ("The role assignment %s already exists for another identity or role: delete it in Azure,"
-                          + " or leave out spec.systemAssignedIdentityRole.name")
-                      .formatted(wanted.id()));
-            });
+        .map(found -> {
+          if (found != null && wanted.matches(found)) {
+            return Optional.of(wanted.id());
+          }
+          if (found == null || deleting) {
+            return Optional.empty();
+          }
+          throw AzureFailures.exception(
+              Category.ALREADY_EXISTS,
+              "",
+              ("The role assignment %s already exists for another identity or role: delete it in Azure,"
+                      + " or leave out spec.systemAssignedIdentityRole.name")
+                  .formatted(wanted.id()));
+        });
   }
 
   /** A creation begins with a read, so nothing was created in a scope that cannot be read. */
@@ -93,11 +92,10 @@ final class RoleAssignmentDriver implements PartDriver {
     RoleAssignment own = attempt.parameters(RoleAssignment.class);
     return calls
         .find(attempt.account(), TYPE, id)
-        .call(
-            found ->
-                (found == null ? attempt.mayBeUnlisted() : own.matches(found))
-                    ? calls.delete(attempt.account(), TYPE, id)
-                    : Uni.createFrom().voidItem())
+        .call(found ->
+            (found == null ? attempt.mayBeUnlisted() : own.matches(found))
+                ? calls.delete(attempt.account(), TYPE, id)
+                : Uni.createFrom().voidItem())
         .replaceWith(PartOutcome.gone());
   }
 

@@ -57,15 +57,14 @@ final class ScaleSetDriver implements PartDriver {
     String id = attempt.parameters(ScaleSet.class).id();
     return calls
         .find(attempt.account(), TYPE, id)
-        .map(
-            found -> {
-              if (found != null && attempt.request().verb() != Verb.DELETE) {
-                requireOwned(found, attempt, id);
-              }
-              return found != null && isOwned(found, attempt.owner().mark())
-                  ? Optional.of(id)
-                  : Optional.empty();
-            });
+        .map(found -> {
+          if (found != null && attempt.request().verb() != Verb.DELETE) {
+            requireOwned(found, attempt, id);
+          }
+          return found != null && isOwned(found, attempt.owner().mark())
+              ? Optional.of(id)
+              : Optional.empty();
+        });
   }
 
   private static boolean isOwned(ObjectNode found, String owner) {
@@ -158,17 +157,13 @@ final class ScaleSetDriver implements PartDriver {
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return calls
         .find(attempt.account(), TYPE, id)
-        .flatMap(
-            found ->
-                !(found == null ? attempt.mayBeUnlisted() : isOwned(found, attempt.owner().mark()))
-                    ? Uni.createFrom().item(PartOutcome.gone())
-                    : calls
-                        .delete(attempt.account(), TYPE, id)
-                        .map(
-                            answer ->
-                                answer.status() == 202
-                                    ? PartOutcome.going(id)
-                                    : PartOutcome.gone()));
+        .flatMap(found ->
+            !(found == null ? attempt.mayBeUnlisted() : isOwned(found, attempt.owner().mark()))
+                ? Uni.createFrom().item(PartOutcome.gone())
+                : calls
+                    .delete(attempt.account(), TYPE, id)
+                    .map(answer ->
+                        answer.status() == 202 ? PartOutcome.going(id) : PartOutcome.gone()));
   }
 
   @Override
@@ -190,11 +185,10 @@ final class ScaleSetDriver implements PartDriver {
     Sighting unknown = Sighting.of(part.id(), Presence.UNKNOWN, Map.of());
     return calls
         .find(account, TYPE, part.id())
-        .flatMap(
-            document ->
-                document == null || !isOwned(document, part.mark())
-                    ? Uni.createFrom().item(unknown)
-                    : withInstances(account, part.id(), document).map(found -> judge(part, found)))
+        .flatMap(document ->
+            document == null || !isOwned(document, part.mark())
+                ? Uni.createFrom().item(unknown)
+                : withInstances(account, part.id(), document).map(found -> judge(part, found)))
         .onFailure(CloudException.class)
         .recoverWithNull();
   }

@@ -37,20 +37,17 @@ public final class SecretLogin {
     return credentials
         .secret(secret.namespace(), secret.name(), TENANT, CLIENT)
         .map(values -> of(values, secret))
-        .call(
-            login ->
-                login.secret().isEmpty()
-                    ? credentials
-                        .identity(secret.namespace(), secret.name())
-                        .onFailure(
-                            failure ->
-                                failure instanceof OperationFailure
-                                    || failure instanceof NoSuchElementException)
-                        .recoverWithNull()
-                        .invoke(
-                            identity ->
-                                requireConsent(login.spec(), Optional.ofNullable(identity), secret))
-                    : Uni.createFrom().voidItem());
+        .call(login ->
+            login.secret().isEmpty()
+                ? credentials
+                    .identity(secret.namespace(), secret.name())
+                    .onFailure(failure ->
+                        failure instanceof OperationFailure
+                            || failure instanceof NoSuchElementException)
+                    .recoverWithNull()
+                    .invoke(identity ->
+                        requireConsent(login.spec(), Optional.ofNullable(identity), secret))
+                : Uni.createFrom().voidItem());
   }
 
   private static Login of(SecretValues.Values values, CredentialSecret secret) {
@@ -88,12 +85,11 @@ public final class SecretLogin {
       CredentialSecret secret) {
     if (namesake.stream()
         .map(AzureClusterIdentity::getSpec)
-        .noneMatch(
-            identity ->
-                spec.type.equals(identity.type)
-                    && spec.clientID.equalsIgnoreCase(identity.clientID)
-                    && spec.tenantID.equalsIgnoreCase(identity.tenantID)
-                    && allows(identity.allowedNamespaces, secret.namespace()))) {
+        .noneMatch(identity ->
+            spec.type.equals(identity.type)
+                && spec.clientID.equalsIgnoreCase(identity.clientID)
+                && spec.tenantID.equalsIgnoreCase(identity.tenantID)
+                && allows(identity.allowedNamespaces, secret.namespace()))) {
       throw unusable(
           secret,
           ("contains neither %s nor %s. To use the provider's own identity, create an"
@@ -112,12 +108,11 @@ public final class SecretLogin {
     return values
         .text(key)
         .filter(ID.asMatchPredicate())
-        .orElseThrow(
-            () ->
-                unusable(
-                    secret,
-                    "has no valid ID under the key %s: correct that value in the Secret"
-                        .formatted(key)));
+        .orElseThrow(() ->
+            unusable(
+                secret,
+                "has no valid ID under the key %s: correct that value in the Secret"
+                    .formatted(key)));
   }
 
   private static OperationFailure unusable(CredentialSecret secret, String why) {

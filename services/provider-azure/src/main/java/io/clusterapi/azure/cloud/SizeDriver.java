@@ -42,25 +42,22 @@ final class SizeDriver extends LookedUpDriver {
   Uni<Optional<String>> find(Account account, Params.Size wanted) {
     return offers
         .of(account, wanted.location())
-        .map(
-            offer -> {
-              OfferedSize size = size(offer, wanted);
-              checkZone(offer, wanted);
-              check(size, wanted, offer);
-              return Optional.of(wanted.size());
-            });
+        .map(offer -> {
+          OfferedSize size = size(offer, wanted);
+          checkZone(offer, wanted);
+          check(size, wanted, offer);
+          return Optional.of(wanted.size());
+        });
   }
 
   private static OfferedSize size(Offers.Offer offer, Params.Size wanted) {
     return Optional.ofNullable(offer.sizes().get(wanted.size().toLowerCase(Locale.ROOT)))
-        .orElseThrow(
-            () ->
-                refused(
-                    wanted,
-                    Diagnosis.of(
-                            "the region %s does not offer this VM size"
-                                .formatted(wanted.location()))
-                        .fix("choose another size%s".formatted(suggest(wanted, offer)))));
+        .orElseThrow(() ->
+            refused(
+                wanted,
+                Diagnosis.of(
+                        "the region %s does not offer this VM size".formatted(wanted.location()))
+                    .fix("choose another size%s".formatted(suggest(wanted, offer)))));
   }
 
   @Override
@@ -68,16 +65,15 @@ final class SizeDriver extends LookedUpDriver {
     Params.Size wanted = attempt.parameters(Params.Size.class);
     return offers
         .of(attempt.account(), wanted.location())
-        .map(
-            offer ->
-                PartOutcome.ready(
-                    id,
-                    Map.of(
-                        PartKeys.ACCELERATED,
-                        Boolean.toString(
-                            size(offer, wanted).can(Capability.ACCELERATED_NETWORKING, "")),
-                        PartKeys.FAULT_DOMAINS,
-                        offer.faultDomains())));
+        .map(offer ->
+            PartOutcome.ready(
+                id,
+                Map.of(
+                    PartKeys.ACCELERATED,
+                    Boolean.toString(
+                        size(offer, wanted).can(Capability.ACCELERATED_NETWORKING, "")),
+                    PartKeys.FAULT_DOMAINS,
+                    offer.faultDomains())));
   }
 
   /** Another size would not help here. */
@@ -102,26 +98,24 @@ final class SizeDriver extends LookedUpDriver {
     List<String> ultraZones = size.ultraZones().stream().filter(size.zones()::contains).toList();
     wanted
         .needs()
-        .forEach(
-            (capability, field) -> {
-              if (!size.can(capability, wanted.zone())) {
-                throw refused(
-                    wanted,
-                    Diagnosis.of(
-                            "this VM size does not support %s%s, which %s needs"
-                                .formatted(
-                                    capability.words(),
-                                    wanted.zone().isEmpty() ? "" : " in zone " + wanted.zone(),
-                                    field))
-                        .fix(
-                            "choose another size%s"
-                                .formatted(
-                                    ultraZones.isEmpty() || capability != Capability.ULTRA_DISKS
-                                        ? suggest(wanted, offer)
-                                        : " or one of the zones "
-                                            + String.join(", ", ultraZones))));
-              }
-            });
+        .forEach((capability, field) -> {
+          if (!size.can(capability, wanted.zone())) {
+            throw refused(
+                wanted,
+                Diagnosis.of(
+                        "this VM size does not support %s%s, which %s needs"
+                            .formatted(
+                                capability.words(),
+                                wanted.zone().isEmpty() ? "" : " in zone " + wanted.zone(),
+                                field))
+                    .fix(
+                        "choose another size%s"
+                            .formatted(
+                                ultraZones.isEmpty() || capability != Capability.ULTRA_DISKS
+                                    ? suggest(wanted, offer)
+                                    : " or one of the zones " + String.join(", ", ultraZones))));
+          }
+        });
   }
 
   private static void least(double found, double least, String what, Params.Size wanted) {

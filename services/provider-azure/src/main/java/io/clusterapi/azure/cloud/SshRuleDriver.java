@@ -33,18 +33,17 @@ final class SshRuleDriver extends ArmDriver {
     Params.SshRule rule = attempt.parameters(Params.SshRule.class);
     return calls
         .get(attempt.account(), ArmType.LOAD_BALANCER, rule.balancer())
-        .map(
-            balancer -> {
-              ObjectNode body = Mapper.json().createObjectNode();
-              ObjectNode properties = body.putObject("properties");
-              properties.put("protocol", "Tcp");
-              properties.put("frontendPort", free(balancer));
-              properties.put("backendPort", SSH);
-              properties.put("enableFloatingIP", false);
-              properties.put("idleTimeoutInMinutes", 4);
-              properties.putObject("frontendIPConfiguration").put("id", rule.frontend());
-              return body;
-            });
+        .map(balancer -> {
+          ObjectNode body = Mapper.json().createObjectNode();
+          ObjectNode properties = body.putObject("properties");
+          properties.put("protocol", "Tcp");
+          properties.put("frontendPort", free(balancer));
+          properties.put("backendPort", SSH);
+          properties.put("enableFloatingIP", false);
+          properties.put("idleTimeoutInMinutes", 4);
+          properties.putObject("frontendIPConfiguration").put("id", rule.frontend());
+          return body;
+        });
   }
 
   private static int free(ObjectNode balancer) {

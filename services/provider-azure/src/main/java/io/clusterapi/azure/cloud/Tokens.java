@@ -130,21 +130,19 @@ public final class Tokens {
   private Uni<Token> fetch(Account account, String audience, Optional<Token> former) {
     return read(account)
         .map(login -> proof(account, login, audience))
-        .flatMap(
-            proof ->
-                former
-                    .filter(token -> token.credential().equals(proof.credential()))
-                    .map(token -> Uni.createFrom().item(token))
-                    .orElseGet(() -> request(proof)))
+        .flatMap(proof ->
+            former
+                .filter(token -> token.credential().equals(proof.credential()))
+                .map(token -> Uni.createFrom().item(token))
+                .orElseGet(() -> request(proof)))
         .onFailure(ArmFailure.class)
-        .transform(
-            failure ->
-                AzureFailures.exception(
-                    Category.UNAUTHORIZED,
-                    ((ArmFailure) failure).code(),
-                    "Azure rejected the token request of %s: %s"
-                        .formatted(
-                            CredentialSecret.describe(account), firstLine(failure.getMessage()))));
+        .transform(failure ->
+            AzureFailures.exception(
+                Category.UNAUTHORIZED,
+                ((ArmFailure) failure).code(),
+                "Azure rejected the token request of %s: %s"
+                    .formatted(
+                        CredentialSecret.describe(account), firstLine(failure.getMessage()))));
   }
 
   private static String firstLine(String text) {
@@ -154,13 +152,12 @@ public final class Tokens {
   private Uni<Token> request(Proof proof) {
     return kept.logins()
         .call(proof.credential(), proof.request(), Tokens::refusal)
-        .map(
-            answer ->
-                new Token(
-                    proof.credential(),
-                    answer.body().path("access_token").asText(),
-                    steady.instant().plusSeconds(answer.body().path("expires_in").asLong()),
-                    steady));
+        .map(answer ->
+            new Token(
+                proof.credential(),
+                answer.body().path("access_token").asText(),
+                steady.instant().plusSeconds(answer.body().path("expires_in").asLong()),
+                steady));
   }
 
   /** Entra's first sentence. Advice and the identifiers of the request follow it. */
@@ -247,18 +244,17 @@ public final class Tokens {
       return secret(identity);
     }
     return Uni.createFrom()
-        .item(
-            () -> {
-              try {
-                return TextFiles.read(Path.of(path));
-              } catch (CharConversionException e) {
-                throw missing(
-                    "The certificate at spec.certPath %s cannot be read: %s"
-                        .formatted(path, e.getMessage()));
-              } catch (IOException _) {
-                throw missing("The certificate at spec.certPath %s cannot be read".formatted(path));
-              }
-            });
+        .item(() -> {
+          try {
+            return TextFiles.read(Path.of(path));
+          } catch (CharConversionException e) {
+            throw missing(
+                "The certificate at spec.certPath %s cannot be read: %s"
+                    .formatted(path, e.getMessage()));
+          } catch (IOException _) {
+            throw missing("The certificate at spec.certPath %s cannot be read".formatted(path));
+          }
+        });
   }
 
   private String signed(Account account, String endpoint, Login login) {
@@ -280,15 +276,13 @@ public final class Tokens {
     Path file =
         settings
             .federatedToken()
-            .orElseThrow(
-                () ->
-                    CloudException.of(
-                        Category.UNAUTHORIZED,
-                        Diagnosis.of(
-                                "An identity of type WorkloadIdentity needs a federated token file, but none is"
-                                    + " configured for the provider")
-                            .fix(
-                                "set AZURE_FEDERATED_TOKEN_FILE or capi.azure.federated-token-file")));
+            .orElseThrow(() ->
+                CloudException.of(
+                    Category.UNAUTHORIZED,
+                    Diagnosis.of(
+                            "An identity of type WorkloadIdentity needs a federated token file, but none is"
+                                + " configured for the provider")
+                        .fix("set AZURE_FEDERATED_TOKEN_FILE or capi.azure.federated-token-file")));
     try {
       return TextFiles.read(file).strip();
     } catch (CharConversionException e) {
@@ -331,11 +325,8 @@ public final class Tokens {
     return String.join(
         "&",
         form.entrySet().stream()
-            .map(
-                entry ->
-                    entry.getKey()
-                        + "="
-                        + URLEncoder.encode(entry.getValue(), StandardCharsets.UTF_8))
+            .map(entry ->
+                entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), StandardCharsets.UTF_8))
             .toList());
   }
 }

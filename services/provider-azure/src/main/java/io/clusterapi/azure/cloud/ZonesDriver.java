@@ -28,12 +28,10 @@ final class ZonesDriver extends LookedUpDriver {
     String location = attempt.parameters(Params.Zones.class).location();
     return offers
         .of(attempt.account(), location)
-        .map(
-            offer ->
-                offer.sizes().isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                        offer.zones().isEmpty() ? NONE : String.join(",", offer.zones())));
+        .map(offer ->
+            offer.sizes().isEmpty()
+                ? Optional.empty()
+                : Optional.of(offer.zones().isEmpty() ? NONE : String.join(",", offer.zones())));
   }
 
   @Override

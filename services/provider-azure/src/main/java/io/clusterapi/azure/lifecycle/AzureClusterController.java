@@ -122,10 +122,9 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
     Map<String, ObjectNode> configs = new TreeMap<>();
     snapshot
         .groups(HOSTS)
-        .forEach(
-            (template, hosts) ->
-                configs.put(
-                    template, CloudConfig.of(object, identity, hosts.getFirst().getSpec(), parts)));
+        .forEach((template, hosts) ->
+            configs.put(
+                template, CloudConfig.of(object, identity, hosts.getFirst().getSpec(), parts)));
     for (AzureMachineTemplate template : templates(snapshot)) {
       configs.putIfAbsent(
           template.getMetadata().getName(),
@@ -150,12 +149,11 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
             snapshot.all(AzureMachineTemplate.class).stream(),
             snapshot.shared(AzureMachineTemplate.class).stream())
         .filter(template -> !Marks.deleting(template))
-        .filter(
-            template ->
-                wanted.contains(template.getMetadata().getName())
-                    || Marks.owner(template, "Cluster")
-                        .map(owner -> owner.getName().equals(snapshot.cluster()))
-                        .orElse(false))
+        .filter(template ->
+            wanted.contains(template.getMetadata().getName())
+                || Marks.owner(template, "Cluster")
+                    .map(owner -> owner.getName().equals(snapshot.cluster()))
+                    .orElse(false))
         .toList();
   }
 

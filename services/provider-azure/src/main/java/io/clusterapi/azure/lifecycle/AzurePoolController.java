@@ -75,11 +75,8 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
       ClusterSnapshot snapshot) {
     return Identities.refusal(context.cluster(), snapshot)
         .map(Refusal::diagnosis)
-        .or(
-            () ->
-                parts.empty()
-                    ? new PoolParts(pool, context).misplacement(parts)
-                    : Optional.empty());
+        .or(() ->
+            parts.empty() ? new PoolParts(pool, context).misplacement(parts) : Optional.empty());
   }
 
   @Override
@@ -93,17 +90,15 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
       AzureMachinePool pool, PoolContext<AzureCluster> context, Parts parts) {
     return new PoolParts(pool, context)
         .misplacement(parts)
-        .or(
-            () ->
-                ScaleSet.State.of(parts).stream()
-                    .flatMap(state -> state.members().stream())
-                    .filter(member -> !member.failure().isEmpty() && !member.runs())
-                    .findFirst()
-                    .map(
-                        member ->
-                            "Azure could not start instance %s; delete its Machine to try again: %s"
-                                .formatted(member.number(), member.failure()))
-                    .map(Diagnosis::of));
+        .or(() ->
+            ScaleSet.State.of(parts).stream()
+                .flatMap(state -> state.members().stream())
+                .filter(member -> !member.failure().isEmpty() && !member.runs())
+                .findFirst()
+                .map(member ->
+                    "Azure could not start instance %s; delete its Machine to try again: %s"
+                        .formatted(member.number(), member.failure()))
+                .map(Diagnosis::of));
   }
 
   @Override
@@ -145,14 +140,13 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
   protected Optional<Group> group(
       AzureMachinePool pool, Optional<PoolInstancesDesired> request, Parts parts) {
     return ScaleSet.State.of(parts)
-        .map(
-            state ->
-                new Group(
-                    request
-                        .filter(found -> !found.getAutoscaled())
-                        .map(PoolInstancesDesired::getCapacity)
-                        .orElse(state.capacity()),
-                    state.members().stream().map(member -> instance(member, parts)).toList()));
+        .map(state ->
+            new Group(
+                request
+                    .filter(found -> !found.getAutoscaled())
+                    .map(PoolInstancesDesired::getCapacity)
+                    .orElse(state.capacity()),
+                state.members().stream().map(member -> instance(member, parts)).toList()));
   }
 
   private static String providerId(Member member, Parts parts) {
@@ -188,19 +182,17 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
     }
     AzureMachinePoolStatus status = pool.getStatus();
     ScaleSet.State.of(parts)
-        .ifPresent(
-            state -> {
-              pool.getSpec().providerID =
-                  parts.id(ScaleSet.KEY).map(PoolParts::providerId).orElse(null);
-              pool.getSpec().providerIDList =
-                  state.members().stream().map(member -> providerId(member, parts)).toList();
-              status.ready = true;
-              status.replicas = (int) state.members().stream().filter(Member::runs).count();
-              status.version = state.version();
-              status.provisioningState = state.provisioningState();
-              status.instances =
-                  state.members().stream().map(member -> status(member, parts)).toList();
-            });
+        .ifPresent(state -> {
+          pool.getSpec().providerID =
+              parts.id(ScaleSet.KEY).map(PoolParts::providerId).orElse(null);
+          pool.getSpec().providerIDList =
+              state.members().stream().map(member -> providerId(member, parts)).toList();
+          status.ready = true;
+          status.replicas = (int) state.members().stream().filter(Member::runs).count();
+          status.version = state.version();
+          status.provisioningState = state.provisioningState();
+          status.instances = state.members().stream().map(member -> status(member, parts)).toList();
+        });
     V1Beta1Conditions conditions = new V1Beta1Conditions(status.conditions, now);
     obstacle.ifPresentOrElse(
         found ->
@@ -212,9 +204,8 @@ public final class AzurePoolController extends InfraPoolController<AzureMachineP
         () -> conditions.isTrue(RUNNING));
     obstacle
         .filter(found -> !found.field().isEmpty())
-        .ifPresent(
-            found ->
-                conditions.addCause(RUNNING, ConditionCause.Code.FieldRejected, found.field()));
+        .ifPresent(found ->
+            conditions.addCause(RUNNING, ConditionCause.Code.FieldRejected, found.field()));
     status.conditions = conditions.summarize(List.of(RUNNING)).list();
   }
 

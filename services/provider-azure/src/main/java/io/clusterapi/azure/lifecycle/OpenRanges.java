@@ -31,10 +31,9 @@ final class OpenRanges {
     return openSubnets(spec).entrySet().stream()
         .filter(
             open -> !failed.adopted() && failed.key().equals(PartKeys.subnet(open.getValue().name)))
-        .map(
-            open ->
-                " If the default range does not fit the network, set a range in %s.cidrBlocks"
-                    .formatted(open.getKey()))
+        .map(open ->
+            " If the default range does not fit the network, set a range in %s.cidrBlocks"
+                .formatted(open.getKey()))
         .findFirst()
         .orElse("");
   }
@@ -42,11 +41,10 @@ final class OpenRanges {
   private static Optional<List<String>> find(Parts parts, String key, boolean withIpv6) {
     return parts
         .ready(key)
-        .map(
-            part ->
-                Stream.of(part.attribute(PartKeys.RANGES).split(","))
-                    .filter(range -> !range.isEmpty() && (withIpv6 || !range.contains(":")))
-                    .toList())
+        .map(part ->
+            Stream.of(part.attribute(PartKeys.RANGES).split(","))
+                .filter(range -> !range.isEmpty() && (withIpv6 || !range.contains(":")))
+                .toList())
         .filter(ranges -> !ranges.isEmpty());
   }
 

@@ -63,18 +63,13 @@ final class Unsupported {
                   "apply the AzureCluster again, so that the missing fields get their default values"));
     }
     return network.subnets.stream()
-        .filter(
-            subnet ->
-                subnet.cidrBlocks == null
-                    ? "bastion".equals(subnet.role)
-                    : subnet.cidrBlocks.isEmpty())
+        .filter(subnet ->
+            subnet.cidrBlocks == null ? "bastion".equals(subnet.role) : subnet.cidrBlocks.isEmpty())
         .findFirst()
-        .map(
-            subnet ->
-                Diagnosis.at(
-                    "spec.networkSpec.subnets",
-                    "expected an IPv4 range in cidrBlocks of %s, found none"
-                        .formatted(subnet.name)));
+        .map(subnet ->
+            Diagnosis.at(
+                "spec.networkSpec.subnets",
+                "expected an IPv4 range in cidrBlocks of %s, found none".formatted(subnet.name)));
   }
 
   private static Optional<Diagnosis> first(List<FieldError> refusals) {

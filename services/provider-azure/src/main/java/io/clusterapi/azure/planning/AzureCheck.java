@@ -80,13 +80,12 @@ public final class AzureCheck implements CheckRules {
     }
     return Optional.of(spec)
         .filter(part -> part.kind().equals(PartKeys.SIZE))
-        .map(
-            part ->
-                new Lookup(
-                    site.question(
-                        Subjects.INSTANCE_TYPE, prefix(site) + "vmSize", "Choose another size"),
-                    "the size " + Sketch.read(part, Params.Size.class).size(),
-                    false));
+        .map(part ->
+            new Lookup(
+                site.question(
+                    Subjects.INSTANCE_TYPE, prefix(site) + "vmSize", "Choose another size"),
+                "the size " + Sketch.read(part, Params.Size.class).size(),
+                false));
   }
 
   private static String prefix(Site site) {

@@ -60,15 +60,14 @@ public final class AzureQuotas {
     Finding judge(List<Demand> demands, List<ObjectNode> usages, String remedy) {
       return findLeft(usages)
           .map(left -> Demand.judge(demands, left, name, remedy))
-          .orElseGet(
-              () ->
-                  demands
-                      .getFirst()
-                      .field()
-                      .unknown(
-                          Subjects.QUOTA,
-                          "Not checked. Azure lists no quota for " + name,
-                          "Look up the quota in the Azure portal"));
+          .orElseGet(() ->
+              demands
+                  .getFirst()
+                  .field()
+                  .unknown(
+                      Subjects.QUOTA,
+                      "Not checked. Azure lists no quota for " + name,
+                      "Look up the quota in the Azure portal"));
     }
   }
 
@@ -121,18 +120,16 @@ public final class AzureQuotas {
         sketch
             .all(ArmType.MACHINE.part(), Params.Machine.class)
             .map(one -> one.body().path("properties"))
-            .map(
-                one ->
-                    new Launches(sketch.site(), one.at("/hardwareProfile/vmSize").asText(), one)),
+            .map(one ->
+                new Launches(sketch.site(), one.at("/hardwareProfile/vmSize").asText(), one)),
         sketch
             .all(ArmType.SCALE_SET.part(), ScaleSet.class)
             .map(one -> one.model().body())
-            .map(
-                one ->
-                    new Launches(
-                        sketch.site(),
-                        one.at("/sku/name").asText(),
-                        one.at("/properties/virtualMachineProfile"))));
+            .map(one ->
+                new Launches(
+                    sketch.site(),
+                    one.at("/sku/name").asText(),
+                    one.at("/properties/virtualMachineProfile"))));
   }
 
   /** Empty if no machine needs a quota. */
@@ -158,13 +155,12 @@ public final class AzureQuotas {
         false,
         found ->
             demands(all, found.sizes()).entrySet().stream()
-                .map(
-                    one ->
-                        one.getKey()
-                            .judge(
-                                one.getValue(),
-                                found.usages(),
-                                advise(one.getKey(), one.getValue(), found, question.remedy())))
+                .map(one ->
+                    one.getKey()
+                        .judge(
+                            one.getValue(),
+                            found.usages(),
+                            advise(one.getKey(), one.getValue(), found, question.remedy())))
                 .toList());
   }
 
@@ -180,9 +176,8 @@ public final class AzureQuotas {
     long needed = demands.stream().mapToLong(Demand::amount).sum();
     Stream<String> others =
         size.get().similar().stream()
-            .filter(
-                other ->
-                    new Quota(other.family(), "").findLeft(found.usages()).orElse(0L) >= needed)
+            .filter(other ->
+                new Quota(other.family(), "").findLeft(found.usages()).orElse(0L) >= needed)
             .map(Size::name);
     return SizeSeries.isRestricted(size.get().name())
         ? "Azure grants no more quota for this VM series. Choose a newer size"

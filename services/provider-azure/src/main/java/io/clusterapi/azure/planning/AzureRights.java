@@ -101,13 +101,11 @@ public final class AzureRights {
         new Permissions(group, cluster),
         permissions ->
             actions.stream()
-                    .allMatch(
-                        action ->
-                            permissions.stream()
-                                .anyMatch(
-                                    one ->
-                                        covers(one.path("dataActions"), action)
-                                            && one.path("notDataActions").isEmpty()))
+                    .allMatch(action ->
+                        permissions.stream()
+                            .anyMatch(one ->
+                                covers(one.path("dataActions"), action)
+                                    && one.path("notDataActions").isEmpty()))
                 ? question.passed(
                     "The identity's Azure roles allow it to administer the cluster's Kubernetes API")
                 : question.failed(
@@ -157,11 +155,10 @@ public final class AzureRights {
   private static boolean covers(JsonNode patterns, String action) {
     return patterns
         .valueStream()
-        .map(
-            pattern ->
-                Stream.of(pattern.asText().split("\\*+", -1))
-                    .map(Pattern::quote)
-                    .collect(Collectors.joining(".*", "(?i)", "")))
+        .map(pattern ->
+            Stream.of(pattern.asText().split("\\*+", -1))
+                .map(Pattern::quote)
+                .collect(Collectors.joining(".*", "(?i)", "")))
         .anyMatch(action::matches);
   }
 }

@@ -55,10 +55,9 @@ public final class AzureTags {
    */
   public static boolean isOwned(JsonNode resource, String cluster) {
     return resource.path("tags").properties().stream()
-        .anyMatch(
-            tag ->
-                tag.getKey().equalsIgnoreCase(CLUSTER + cluster)
-                    && tag.getValue().asText().equals("owned"));
+        .anyMatch(tag ->
+            tag.getKey().equalsIgnoreCase(CLUSTER + cluster)
+                && tag.getValue().asText().equals("owned"));
   }
 
   /** Whether another object has created a resource under the name that this part had. */

@@ -71,14 +71,13 @@ final class Balancers {
     }
     place
         .secondApiFrontend()
-        .ifPresent(
-            frontend ->
-                specs.add(
-                    internalApi(
-                        PartKeys.KEY_INTERNAL_BALANCER,
-                        Place.INTERNAL,
-                        frontend,
-                        "apiserver-internal")));
+        .ifPresent(frontend ->
+            specs.add(
+                internalApi(
+                    PartKeys.KEY_INTERNAL_BALANCER,
+                    Place.INTERNAL,
+                    frontend,
+                    "apiserver-internal")));
     if (network.nodeOutboundLB != null) {
       specs.addAll(outbound(PartKeys.KEY_NODE_BALANCER, network.nodeOutboundLB, "nodeOutbound"));
     }

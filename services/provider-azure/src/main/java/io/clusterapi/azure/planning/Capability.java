@@ -66,8 +66,7 @@ public enum Capability {
   private static boolean hasUltraDisk(AzureMachineSpec spec) {
     return spec.dataDisks != null
         && spec.dataDisks.stream()
-            .anyMatch(
-                disk ->
-                    disk.managedDisk != null && ULTRA.equals(disk.managedDisk.storageAccountType));
+            .anyMatch(disk ->
+                disk.managedDisk != null && ULTRA.equals(disk.managedDisk.storageAccountType));
   }
 }

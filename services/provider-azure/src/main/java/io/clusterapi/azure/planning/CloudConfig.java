@@ -111,17 +111,16 @@ public final class CloudConfig {
       config.setAll(withNumbers(overrides.backOffs));
     }
     if (overrides.rateLimits != null) {
-      overrides.rateLimits.forEach(
-          limit -> {
-            if (limit.config == null) {
-              return;
-            }
-            if (limit.name.equals("defaultRateLimit")) {
-              config.setAll(withNumbers(limit.config));
-            } else {
-              config.set(limit.name, withNumbers(limit.config));
-            }
-          });
+      overrides.rateLimits.forEach(limit -> {
+        if (limit.config == null) {
+          return;
+        }
+        if (limit.name.equals("defaultRateLimit")) {
+          config.setAll(withNumbers(limit.config));
+        } else {
+          config.set(limit.name, withNumbers(limit.config));
+        }
+      });
     }
   }
 

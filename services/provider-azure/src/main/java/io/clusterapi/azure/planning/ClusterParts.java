@@ -291,17 +291,16 @@ public final class ClusterParts {
 
   private List<PartSpec> configs(Map<String, ObjectNode> configs) {
     return configs.entrySet().stream()
-        .map(
-            entry ->
-                PartSpec.of(
-                        PartKeys.config(entry.getKey()),
-                        PartKeys.CONFIG,
-                        new Params.CloudConfig(
-                            object.getMetadata().getNamespace(),
-                            entry.getKey() + "-azure-json",
-                            cluster,
-                            entry.getValue()))
-                    .watched())
+        .map(entry ->
+            PartSpec.of(
+                    PartKeys.config(entry.getKey()),
+                    PartKeys.CONFIG,
+                    new Params.CloudConfig(
+                        object.getMetadata().getNamespace(),
+                        entry.getKey() + "-azure-json",
+                        cluster,
+                        entry.getValue()))
+                .watched())
         .toList();
   }
 }

@@ -66,12 +66,11 @@ public record ImageName(Source source, String definition, String version) {
   private static Optional<ImageName> match(Source source, Pattern pattern, String text) {
     return Optional.of(pattern.matcher(text))
         .filter(Matcher::matches)
-        .map(
-            found ->
-                new ImageName(
-                    source,
-                    found.group(1),
-                    found.group(2) == null ? LATEST : found.group(2).toLowerCase(Locale.ROOT)));
+        .map(found ->
+            new ImageName(
+                source,
+                found.group(1),
+                found.group(2) == null ? LATEST : found.group(2).toLowerCase(Locale.ROOT)));
   }
 
   /** The ID of the image that a virtual machine booted; empty until Azure has chosen it. */

@@ -84,10 +84,8 @@ public final class MachineParts {
     // A machine with a zone gets no set, unless a released build has put it into one.
     Optional<String> set =
         availabilitySet()
-            .filter(
-                _ ->
-                    zone().isEmpty()
-                        || known.part(KEY_MACHINE).filter(PartState::exists).isPresent());
+            .filter(_ ->
+                zone().isEmpty() || known.part(KEY_MACHINE).filter(PartState::exists).isPresent());
     String zone = set.isPresent() ? "" : zone();
     if (!made) {
       specs.add(size(zone));
@@ -107,11 +105,10 @@ public final class MachineParts {
       nicKeys.add(PartKeys.nic(i));
       nics.add(place.id(ArmType.INTERFACE, nicName(i)));
     }
-    set.ifPresent(
-        setName -> {
-          specs.add(made ? availabilitySet(setName) : availabilitySet(setName).after(KEY_SIZE));
-          nicKeys.add(KEY_AVAILABILITY_SET);
-        });
+    set.ifPresent(setName -> {
+      specs.add(made ? availabilitySet(setName) : availabilitySet(setName).after(KEY_SIZE));
+      nicKeys.add(KEY_AVAILABILITY_SET);
+    });
     for (PartSpec disk : inheritedDisks()) {
       specs.add(disk);
       nicKeys.add(disk.key());

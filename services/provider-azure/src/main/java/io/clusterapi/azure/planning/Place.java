@@ -82,11 +82,8 @@ public final class Place {
   public Optional<SubnetSpec> subnet(boolean controlPlane) {
     String role = controlPlane ? "control-plane" : "node";
     return subnets().stream()
-        .filter(
-            subnet ->
-                role.equals(subnet.role)
-                    || "cluster".equals(subnet.role)
-                    || "all".equals(subnet.role))
+        .filter(subnet ->
+            role.equals(subnet.role) || "cluster".equals(subnet.role) || "all".equals(subnet.role))
         .findFirst();
   }
 

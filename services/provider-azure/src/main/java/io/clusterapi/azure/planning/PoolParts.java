@@ -163,13 +163,12 @@ public final class PoolParts {
     return ScaleSet.State.of(known)
         .map(ScaleSet.State::zones)
         .filter(zones -> !zones.equals(zones()))
-        .map(
-            zones ->
-                Diagnosis.of(
-                        ("spec.failureDomains of the MachinePool: the scale set was created in the zones %s,"
-                                + " which cannot be changed to %s")
-                            .formatted(zones, zones()))
-                    .fix("restore the previous zones, or create another pool"));
+        .map(zones ->
+            Diagnosis.of(
+                    ("spec.failureDomains of the MachinePool: the scale set was created in the zones %s,"
+                            + " which cannot be changed to %s")
+                        .formatted(zones, zones()))
+                .fix("restore the previous zones, or create another pool"));
   }
 
   private List<String> zones() {

@@ -29,10 +29,9 @@ public final class PowerState {
     boolean silent =
         !machine.getNodeName().isEmpty()
             && machine.getConditions().stream()
-                .anyMatch(
-                    condition ->
-                        condition.getType().equals("NodeReady")
-                            && condition.getStatus() == ConditionStatus.UNKNOWN);
+                .anyMatch(condition ->
+                    condition.getType().equals("NodeReady")
+                        && condition.getStatus() == ConditionStatus.UNKNOWN);
     return parts
         .ready(PartKeys.KEY_MACHINE)
         .filter(_ -> silent)

@@ -23,12 +23,11 @@ final class SecurityRules {
             ? List.of()
             : subnet.securityGroup.securityRules;
     Set<Integer> taken = new HashSet<>();
-    declared.forEach(
-        rule -> {
-          if (rule.priority != null) {
-            taken.add(rule.priority);
-          }
-        });
+    declared.forEach(rule -> {
+      if (rule.priority != null) {
+        taken.add(rule.priority);
+      }
+    });
     ArrayNode rules = Json.array();
     if (!"node".equals(subnet.role)) {
       way(rules, declared, taken, "allow_ssh", "Allow SSH", 22);
@@ -49,9 +48,8 @@ final class SecurityRules {
       String description,
       int port) {
     if (declared.stream()
-        .noneMatch(
-            rule ->
-                name.equals(rule.name) || Integer.toString(port).equals(rule.destinationPorts))) {
+        .noneMatch(rule ->
+            name.equals(rule.name) || Integer.toString(port).equals(rule.destinationPorts))) {
       rules.add(
           Json.named(
               name,

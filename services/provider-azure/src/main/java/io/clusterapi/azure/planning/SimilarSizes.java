@@ -20,10 +20,8 @@ public final class SimilarSizes {
     boolean arm = known != null && known.arm();
     return offer.values().stream()
         .filter(size -> size.allowed() && size.arm() == arm && !size.name().equalsIgnoreCase(name))
-        .filter(
-            size ->
-                size.cpus() >= OfferedSize.LEAST_CPUS
-                    && size.memoryGb() >= OfferedSize.LEAST_MEMORY_GB)
+        .filter(size ->
+            size.cpus() >= OfferedSize.LEAST_CPUS && size.memoryGb() >= OfferedSize.LEAST_MEMORY_GB)
         .filter(size -> !SizeSeries.isRestricted(size.name()))
         .sorted(
             Comparator.<OfferedSize>comparingDouble(size -> Math.abs(size.cpus() - cpus))
@@ -35,9 +33,8 @@ public final class SimilarSizes {
   public static Stream<OfferedSize> to(Params.Size wanted, Map<String, OfferedSize> offer) {
     return to(wanted.size(), offer)
         .filter(size -> wanted.zone().isEmpty() || size.zones().contains(wanted.zone()))
-        .filter(
-            size ->
-                wanted.needs().keySet().stream().allMatch(need -> size.can(need, wanted.zone())));
+        .filter(size ->
+            wanted.needs().keySet().stream().allMatch(need -> size.can(need, wanted.zone())));
   }
 
   private static int cpusInName(String name) {

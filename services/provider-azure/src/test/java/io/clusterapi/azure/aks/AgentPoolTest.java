@@ -216,11 +216,8 @@ class AgentPoolTest extends PoolContract<AgentPoolFixture> {
         PoolSettings.of(report("work").getMeta().getAnnotations()).orElseThrow();
     assertThat(settings.waits()).isTrue();
 
-    pool.change(
-        request ->
-            request
-                .getMeta()
-                .setAnnotations(Map.of(PoolSettings.RELEASED, settings.fingerprint())));
+    pool.change(request ->
+        request.getMeta().setAnnotations(Map.of(PoolSettings.RELEASED, settings.fingerprint())));
 
     pool.untilVersion(NEXT);
     assertThat(fixture.describe("work").path("osSKU").asText()).isEqualTo("AzureLinux");

@@ -216,10 +216,9 @@ class AksCheckTest extends CheckContract<AgentPoolFixture> {
     assertThat(checkStored(run)).isEmpty();
     assertThat(check(files("", "")))
         .hasSize(3)
-        .allMatch(
-            finding ->
-                finding.result() == Finding.Result.FAILED
-                    && finding.found().contains("does not belong"));
+        .allMatch(finding ->
+            finding.result() == Finding.Result.FAILED
+                && finding.found().contains("does not belong"));
   }
 
   @Test

@@ -72,15 +72,14 @@ class AksCredentialsTest extends OnAks {
     Optional.ofNullable(config.getAutoOAuthToken())
         .ifPresent(token -> request.header("Authorization", "Bearer " + token));
     int status =
-        Assertions.assertDoesNotThrow(
-            () ->
-                HttpClient.newBuilder()
-                    .sslContext(
-                        SSLUtils.sslContext(
-                            SSLUtils.keyManagers(config), SSLUtils.trustManagers(config)))
-                    .build()
-                    .send(request.build(), HttpResponse.BodyHandlers.discarding())
-                    .statusCode());
+        Assertions.assertDoesNotThrow(() ->
+            HttpClient.newBuilder()
+                .sslContext(
+                    SSLUtils.sslContext(
+                        SSLUtils.keyManagers(config), SSLUtils.trustManagers(config)))
+                .build()
+                .send(request.build(), HttpResponse.BodyHandlers.discarding())
+                .statusCode());
     assertThat(status).isEqualTo(200);
   }
 

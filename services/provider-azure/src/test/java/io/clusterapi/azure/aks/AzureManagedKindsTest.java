@@ -40,12 +40,12 @@ class AzureManagedKindsTest extends OnAks {
     ProviderRun run =
         beginWith(
             """
-        sshPublicKey: '', oidcIssuerProfile: {enabled: true}, additionalTags: {team: a},
-        aadProfile: {managed: true, adminGroupObjectIDs: [00000000-0000-0000-0000-000000000009]},
-        disableLocalAccounts: true, autoscalerProfile: {}, autoUpgradeProfile: {upgradeChannel: patch},
-        virtualNetwork: {resourceGroup: Our_Networks,
-          subnet: {serviceEndpoints: [{service: Microsoft.Storage, locations: [westeurope]}]}}
-        """);
+            sshPublicKey: '', oidcIssuerProfile: {enabled: true}, additionalTags: {team: a},
+            aadProfile: {managed: true, adminGroupObjectIDs: [00000000-0000-0000-0000-000000000009]},
+            disableLocalAccounts: true, autoscalerProfile: {}, autoUpgradeProfile: {upgradeChannel: patch},
+            virtualNetwork: {resourceGroup: Our_Networks,
+              subnet: {serviceEndpoints: [{service: Microsoft.Storage, locations: [westeurope]}]}}
+            """);
     AksFixture.settle(run);
     assertThat(plane(run).getStatus().conditions)
         .map(condition -> condition.type + "=" + condition.status)

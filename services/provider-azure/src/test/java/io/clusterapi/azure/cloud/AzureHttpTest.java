@@ -21,14 +21,13 @@ class AzureHttpTest {
   private final HttpServer server =
       vertx
           .createHttpServer()
-          .requestHandler(
-              request ->
-                  request
-                      .response()
-                      .setStatusCode(202)
-                      .putHeader("Azure-AsyncOperation", ADDRESS)
-                      .putHeader("Location", ADDRESS)
-                      .end())
+          .requestHandler(request ->
+              request
+                  .response()
+                  .setStatusCode(202)
+                  .putHeader("Azure-AsyncOperation", ADDRESS)
+                  .putHeader("Location", ADDRESS)
+                  .end())
           .listen(0, "127.0.0.1")
           .toCompletionStage()
           .toCompletableFuture()

@@ -55,9 +55,8 @@ class AzureProxyTest {
   private HttpServer serve(HttpServerOptions options) {
     return vertx
         .createHttpServer(options)
-        .requestHandler(
-            request ->
-                request.response().end("{\"host\":\"%s\"}".formatted(request.authority().host())))
+        .requestHandler(request ->
+            request.response().end("{\"host\":\"%s\"}".formatted(request.authority().host())))
         .listen(0, "127.0.0.1")
         .toCompletionStage()
         .toCompletableFuture()

@@ -63,8 +63,7 @@ class CertificateLoginTest {
   void start() {
     simulator =
         Simulator.start(
-            SimulatorSettings.in(folder.resolve("cloud")),
-            (_, _, _, _, _, _) -> new IdleKubeadm());
+            SimulatorSettings.in(folder.resolve("cloud")), (_, _, _, _, _, _) -> new IdleKubeadm());
     identity.setMetadata(new ObjectMetaBuilder().withNamespace("default").withName("id").build());
     AzureClusterIdentitySpec spec = new AzureClusterIdentitySpec();
     spec.type = "ServicePrincipalCertificate";

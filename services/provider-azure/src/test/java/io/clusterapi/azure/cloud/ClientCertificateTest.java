@@ -96,16 +96,14 @@ class ClientCertificateTest {
         .hasMessageContaining("no private key block");
     assertThatThrownBy(() -> ClientCertificate.read(block("PRIVATE KEY", key)))
         .hasMessageContaining("no CERTIFICATE block");
-    assertThatThrownBy(
-            () ->
-                ClientCertificate.read(
-                    block("ENCRYPTED PRIVATE KEY", key) + block("CERTIFICATE", certificate)))
+    assertThatThrownBy(() ->
+            ClientCertificate.read(
+                block("ENCRYPTED PRIVATE KEY", key) + block("CERTIFICATE", certificate)))
         .hasMessageContaining("passphrase")
         .hasMessageNotContaining(Base64.getEncoder().encodeToString(key).substring(0, 20));
-    assertThatThrownBy(
-            () ->
-                ClientCertificate.read(
-                    block("PRIVATE KEY", certificate) + block("CERTIFICATE", certificate)))
+    assertThatThrownBy(() ->
+            ClientCertificate.read(
+                block("PRIVATE KEY", certificate) + block("CERTIFICATE", certificate)))
         .hasMessageEndingWith("the private key block cannot be decoded");
   }
 }

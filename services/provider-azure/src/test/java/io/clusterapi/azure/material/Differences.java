@@ -52,13 +52,12 @@ final class Differences {
     return paths.stream()
         .filter(
             path -> !expected.getOrDefault(path, ABSENT).equals(found.getOrDefault(path, ABSENT)))
-        .map(
-            path ->
-                path
-                    + ": "
-                    + expected.getOrDefault(path, ABSENT)
-                    + " | "
-                    + found.getOrDefault(path, ABSENT))
+        .map(path ->
+            path
+                + ": "
+                + expected.getOrDefault(path, ABSENT)
+                + " | "
+                + found.getOrDefault(path, ABSENT))
         .toList();
   }
 
@@ -76,9 +75,8 @@ final class Differences {
     // The versions on offer depend on the day: only the form of their lists counts.
     boolean offer = path.startsWith("/values") || path.contains("/upgrades");
     if (node.isObject()) {
-      node.forEachEntry(
-          (key, value) ->
-              flatten(path + "/" + (name.equals("patchVersions") ? "*" : key), value, fields));
+      node.forEachEntry((key, value) ->
+          flatten(path + "/" + (name.equals("patchVersions") ? "*" : key), value, fields));
     } else if (node.isArray()) {
       for (int i = 0; i < node.size(); i++) {
         flatten(

@@ -180,9 +180,8 @@ class RecordedAnswersTest extends OnSimulator<RecordedAnswersTest.Replaying> {
   void onlyTheStatusOfAnOperationCounts() {
     Exchange cluster =
         documents(CLUSTERS).stream()
-            .filter(
-                call ->
-                    call.answer().at("/properties/provisioningState").asText().equals("Succeeded"))
+            .filter(call ->
+                call.answer().at("/properties/provisioningState").asText().equals("Succeeded"))
             .findFirst()
             .orElseThrow();
     List<String> outcomes = new ArrayList<>();
@@ -249,15 +248,12 @@ class RecordedAnswersTest extends OnSimulator<RecordedAnswersTest.Replaying> {
     List<FoundAgentPool> pools =
         documents(CLUSTERS).stream()
             .map(Exchange::answer)
-            .flatMap(
-                cluster ->
-                    cluster
-                        .at("/properties/agentPoolProfiles")
-                        .valueStream()
-                        .flatMap(
-                            pool ->
-                                FoundAgentPool.in(cluster, "/" + pool.path("name").asText())
-                                    .stream()))
+            .flatMap(cluster ->
+                cluster
+                    .at("/properties/agentPoolProfiles")
+                    .valueStream()
+                    .flatMap(pool ->
+                        FoundAgentPool.in(cluster, "/" + pool.path("name").asText()).stream()))
             .toList();
     JsonNode machines =
         read(recorded("GET", ".*/machines").findFirst().orElseThrow()).path("value");
@@ -272,38 +268,35 @@ class RecordedAnswersTest extends OnSimulator<RecordedAnswersTest.Replaying> {
                 .with(machines.valueStream().map(ObjectNode.class::cast).toList())
                 .members())
         .hasSameSizeAs(machines)
-        .allSatisfy(
-            member -> {
-              assertThat(member.providerId())
-                  .matches(
-                      "azure:///subscriptions/[-0]+/resourceGroups/mc_\\w+/providers/Microsoft.Compute/virtualMachineScaleSets/"
-                          + member.name().replace("vmss00000", "vmss/virtualMachines/"));
-              assertThat(member.addresses()).singleElement().asString().startsWith("10.224.");
-            });
+        .allSatisfy(member -> {
+          assertThat(member.providerId())
+              .matches(
+                  "azure:///subscriptions/[-0]+/resourceGroups/mc_\\w+/providers/Microsoft.Compute/virtualMachineScaleSets/"
+                      + member.name().replace("vmss00000", "vmss/virtualMachines/"));
+          assertThat(member.addresses()).singleElement().asString().startsWith("10.224.");
+        });
   }
 
   @Test
   void credentialsNameTheServerAndItsAuthority() {
     assertThat(recorded("POST", ".*credential").map(this::read).map(IssuedKubeconfig::read))
         .hasSize(37)
-        .allSatisfy(
-            issued -> {
-              assertThat(issued.server()).matches("https://.*\\.azmk8s\\.io:443");
-              assertThat(issued.authority())
-                  .asBase64Decoded()
-                  .asString()
-                  .startsWith("-----BEGIN CERTIFICATE");
-            });
+        .allSatisfy(issued -> {
+          assertThat(issued.server()).matches("https://.*\\.azmk8s\\.io:443");
+          assertThat(issued.authority())
+              .asBase64Decoded()
+              .asString()
+              .startsWith("-----BEGIN CERTIFICATE");
+        });
   }
 
   @Test
   void offersNameTheirVersions() {
     assertThat(documents(CLUSTERS + "/upgradeprofiles"))
         .hasSize(4)
-        .map(
-            call ->
-                UpgradePath.findStep(
-                    "1.27.7", "1.29.0", ManagedClusterDriver.readOffers(read(call), "")))
+        .map(call ->
+            UpgradePath.findStep(
+                "1.27.7", "1.29.0", ManagedClusterDriver.readOffers(read(call), "")))
         .containsOnly(Optional.of("1.28.3"));
     List<ObjectNode> regions =
         recorded("GET", "locations/kubernetesversions").map(this::read).toList();

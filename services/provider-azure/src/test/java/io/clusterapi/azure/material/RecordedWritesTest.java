@@ -82,14 +82,13 @@ class RecordedWritesTest {
         if (call.method().equals("PUT") && call.type().equals(type)) {
           recording
               .findSettled(i)
-              .ifPresent(
-                  found ->
-                      all.add(
-                          new Write(
-                              recording.name(),
-                              call.path(),
-                              (ObjectNode) asDeclared(call.request()),
-                              (ObjectNode) found)));
+              .ifPresent(found ->
+                  all.add(
+                      new Write(
+                          recording.name(),
+                          call.path(),
+                          (ObjectNode) asDeclared(call.request()),
+                          (ObjectNode) found)));
         }
       }
     }
@@ -115,13 +114,12 @@ class RecordedWritesTest {
 
   private static List<Write> pools() {
     return writes(CLUSTERS + "/agentpools").stream()
-        .map(
-            write ->
-                new Write(
-                    write.recording,
-                    write.id,
-                    write.sent.withObjectProperty("properties"),
-                    write.found.withObjectProperty("properties")))
+        .map(write ->
+            new Write(
+                write.recording,
+                write.id,
+                write.sent.withObjectProperty("properties"),
+                write.found.withObjectProperty("properties")))
         .toList();
   }
 
@@ -147,17 +145,15 @@ class RecordedWritesTest {
 
     assertThat(all)
         .hasSize(332)
-        .noneMatch(
-            write ->
-                UpgradePath.isBehind(
-                    ManagedClusterDriver.read(write.found).get(AksParams.VERSION),
-                    write.sent.at("/properties/kubernetesVersion").asText()));
+        .noneMatch(write ->
+            UpgradePath.isBehind(
+                ManagedClusterDriver.read(write.found).get(AksParams.VERSION),
+                write.sent.at("/properties/kubernetesVersion").asText()));
     assertThat(
             all.stream()
-                .flatMap(
-                    write ->
-                        ArmDifferences.between(write.found, write.declared()).stream()
-                            .map(path -> write.recording + path)))
+                .flatMap(write ->
+                    ArmDifferences.between(write.found, write.declared()).stream()
+                        .map(path -> write.recording + path)))
         .isEmpty();
   }
 
@@ -200,10 +196,9 @@ class RecordedWritesTest {
   void anUpdateOfARealAnswerHasAllRequiredFieldsAndNoneThatIsReadOnly() {
     Set<String> problems = new TreeSet<>();
     writes(CLUSTERS)
-        .forEach(
-            write ->
-                problems.addAll(
-                    judge(write.id, ArmUpdate.of(write.found, write.declared(), List.of()))));
+        .forEach(write ->
+            problems.addAll(
+                judge(write.id, ArmUpdate.of(write.found, write.declared(), List.of()))));
     Stream.concat(pools().stream(), inlinePools().stream())
         .forEach(write -> problems.addAll(judge(write.id, write.asPool().next(List.of()))));
     assertThat(problems)

@@ -37,12 +37,11 @@ final class ReplayServer implements AutoCloseable {
     Exchange call = request.path().endsWith("/token") ? TOKEN : answers.get(request.path());
     // The recorder has unpacked and edited the bodies.
     call.headers()
-        .forEach(
-            (name, value) -> {
-              if (!name.matches("content-length|.*-encoding")) {
-                request.response().putHeader(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!name.matches("content-length|.*-encoding")) {
+            request.response().putHeader(name, value);
+          }
+        });
     request.response().setStatusCode(call.status()).end(call.answerText());
   }
 

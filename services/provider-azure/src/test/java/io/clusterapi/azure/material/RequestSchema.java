@@ -83,14 +83,13 @@ final class RequestSchema {
   private void addProperties(ObjectNode schema, String model) {
     library
         .properties(model)
-        .forEachEntry(
-            (name, property) -> {
-              if (name.equals(ClientLibrary.BASE)) {
-                addProperties(schema, property.asText());
-              } else {
-                add(schema, property, library.knownValues(model, name));
-              }
-            });
+        .forEachEntry((name, property) -> {
+          if (name.equals(ClientLibrary.BASE)) {
+            addProperties(schema, property.asText());
+          } else {
+            add(schema, property, library.knownValues(model, name));
+          }
+        });
   }
 
   /** A name such as {@code properties.count} lies in an inner object. */

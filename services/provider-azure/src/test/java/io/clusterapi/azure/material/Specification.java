@@ -93,7 +93,8 @@ final class Specification {
     if (!request.body().isEmpty() && bodies.isEmpty()) {
       problems.add("the operation takes no body");
     } else if (!request.body().isEmpty() || request.method().equals("PUT")) {
-      problems.addAll(validate(operation, bodies.getFirst(), "body", Exchange.parse(request.body())));
+      problems.addAll(
+          validate(operation, bodies.getFirst(), "body", Exchange.parse(request.body())));
     }
     return problems;
   }
@@ -128,8 +129,7 @@ final class Specification {
   }
 
   private List<JsonNode> parameters(Operation operation, String place) {
-    return parameters.computeIfAbsent(
-        List.of(operation, place), _ -> operation.parameters(place));
+    return parameters.computeIfAbsent(List.of(operation, place), _ -> operation.parameters(place));
   }
 
   private List<String> validate(
@@ -139,11 +139,10 @@ final class Specification {
         .computeIfAbsent(List.of(library, parameter), _ -> RequestSchema.of(library, parameter))
         .validate(value)
         .stream()
-        .map(
-            problem ->
-                problem.getKeyword().equals("false")
-                    ? name + problem.getInstanceLocation() + " is read-only"
-                    : name + problem)
+        .map(problem ->
+            problem.getKeyword().equals("false")
+                ? name + problem.getInstanceLocation() + " is read-only"
+                : name + problem)
         .toList();
   }
 }

@@ -13,10 +13,10 @@ class ArmTypeTest {
       delimiter = '|',
       textBlock =
           """
-    AGENT_POOL | osSKU: Ubuntu, tags: {osSKU: Ubuntu2404} | 2024-09-01
-    AGENT_POOL | osSKU: Windows2025 | 2026-02-01
-    MANAGED_CLUSTER | agentPoolProfiles: [{osSKU: Ubuntu2404}, {osSKU: AzureLinux3}] | 2025-10-01
-    """)
+          AGENT_POOL | osSKU: Ubuntu, tags: {osSKU: Ubuntu2404} | 2024-09-01
+          AGENT_POOL | osSKU: Windows2025 | 2026-02-01
+          MANAGED_CLUSTER | agentPoolProfiles: [{osSKU: Ubuntu2404}, {osSKU: AzureLinux3}] | 2025-10-01
+          """)
   void aWriteUsesAnApiVersionThatDefinesItsOperatingSystems(
       ArmType type, String properties, String version) {
     assertThat(

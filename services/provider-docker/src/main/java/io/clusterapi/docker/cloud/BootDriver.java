@@ -56,9 +56,8 @@ final class BootDriver implements PartDriver {
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
     return Uni.createFrom()
-        .item(
-            () ->
-                Optional.of(attempt.input(PartKinds.sibling(attempt.key(), PartKinds.CONTAINER))));
+        .item(() ->
+            Optional.of(attempt.input(PartKinds.sibling(attempt.key(), PartKinds.CONTAINER))));
   }
 
   @Override
@@ -70,11 +69,10 @@ final class BootDriver implements PartDriver {
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     return engine
         .inspectContainer(id)
-        .flatMap(
-            container ->
-                NEW.contains(container.path("State").path("Status").asText())
-                    ? start(attempt, id)
-                    : Uni.createFrom().voidItem())
+        .flatMap(container ->
+            NEW.contains(container.path("State").path("Status").asText())
+                ? start(attempt, id)
+                : Uni.createFrom().voidItem())
         .chain(() -> readResult(id))
         .map(seen -> new PartOutcome(id, seen.presence() == Presence.READY, Map.of()));
   }
@@ -85,15 +83,13 @@ final class BootDriver implements PartDriver {
     return bootstrap
         .read(attempt.owner().namespace(), boot.secret())
         .invoke(BootDriver::refuseIgnition)
-        .flatMap(
-            data ->
-                engine
-                    .hasFile(id, BootFiles.CLOUD_INIT)
-                    .map(
-                        cloudInit ->
-                            cloudInit
-                                ? BootFiles.forCloudInit(data, boot.hostname(), instance)
-                                : BootFiles.withoutCloudInit(data, boot.hostname(), instance)))
+        .flatMap(data ->
+            engine
+                .hasFile(id, BootFiles.CLOUD_INIT)
+                .map(cloudInit ->
+                    cloudInit
+                        ? BootFiles.forCloudInit(data, boot.hostname(), instance)
+                        : BootFiles.withoutCloudInit(data, boot.hostname(), instance)))
         .onFailure(UnusableBootstrapData.class)
         .transform(failure -> OperationFailure.terminal(BootFailure.REASON, failure.getMessage()))
         .flatMap(files -> engine.writeFiles(id, files))
@@ -133,11 +129,10 @@ final class BootDriver implements PartDriver {
         .readFile(id, BootResult.PATH)
         .onFailure()
         .recoverWithItem(Optional.empty())
-        .map(
-            result ->
-                result
-                    .map(text -> ended(id, text))
-                    .orElseGet(() -> Sighting.of(id, Presence.PENDING, Map.of())));
+        .map(result ->
+            result
+                .map(text -> ended(id, text))
+                .orElseGet(() -> Sighting.of(id, Presence.PENDING, Map.of())));
   }
 
   private static Sighting ended(String id, String result) {

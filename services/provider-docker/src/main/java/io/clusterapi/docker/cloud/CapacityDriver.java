@@ -32,10 +32,8 @@ final class CapacityDriver extends LookedUpDriver {
   public Uni<PartOutcome> configure(PartTry attempt, String name) {
     return engine
         .readInfo()
-        .map(
-            info ->
-                new Capacity(
-                    info.required("NCPU").asInt(), info.required("MemTotal").asLong() >> 20))
+        .map(info ->
+            new Capacity(info.required("NCPU").asInt(), info.required("MemTotal").asLong() >> 20))
         .map(capacity -> PartOutcome.ready(name, capacity.attributes()));
   }
 }

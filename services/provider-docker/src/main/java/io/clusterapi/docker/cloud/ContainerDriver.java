@@ -35,12 +35,11 @@ abstract class ContainerDriver implements PartDriver {
   public final Uni<Optional<String>> find(PartTry attempt) {
     return engine
         .listContainers(Labels.ownedBy(attempt))
-        .map(
-            all ->
-                all.stream()
-                    .filter(container -> Labels.isOwned(container, attempt))
-                    .map(container -> container.path("Id").asText())
-                    .findFirst());
+        .map(all ->
+            all.stream()
+                .filter(container -> Labels.isOwned(container, attempt))
+                .map(container -> container.path("Id").asText())
+                .findFirst());
   }
 
   /**
@@ -85,15 +84,14 @@ abstract class ContainerDriver implements PartDriver {
   public final Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     return engine
         .listContainers(Labels.OWNER)
-        .map(
-            all -> {
-              Map<String, JsonNode> byId = new HashMap<>();
-              all.forEach(container -> byId.put(container.path("Id").asText(), container));
-              return parts.stream()
-                  .map(PartWatchRequest::id)
-                  .map(id -> byId.containsKey(id) ? judge(id, byId.get(id)) : removed(id))
-                  .toList();
-            });
+        .map(all -> {
+          Map<String, JsonNode> byId = new HashMap<>();
+          all.forEach(container -> byId.put(container.path("Id").asText(), container));
+          return parts.stream()
+              .map(PartWatchRequest::id)
+              .map(id -> byId.containsKey(id) ? judge(id, byId.get(id)) : removed(id))
+              .toList();
+        });
   }
 
   private static Sighting removed(String id) {

@@ -50,7 +50,8 @@ record HaProxyConfig(String text, String marker) {
         option httpchk GET /readyz
       %s
       backend all
-      %s""";
+      %s\
+      """;
 
   /**
    * @param serial differs for each configuration of one container
@@ -68,16 +69,8 @@ record HaProxyConfig(String text, String marker) {
 
   private static String servers(Params.LoadBalancer balancer, String options) {
     return balancer.servers().stream()
-        .map(
-            address ->
-                "  server "
-                    + address
-                    + " "
-                    + address
-                    + ":"
-                    + balancer.serverPort()
-                    + options
-                    + "\n")
+        .map(address ->
+            "  server " + address + " " + address + ":" + balancer.serverPort() + options + "\n")
         .collect(Collectors.joining());
   }
 }

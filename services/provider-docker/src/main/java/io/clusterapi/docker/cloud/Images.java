@@ -63,9 +63,8 @@ final class Images {
   Uni<Void> require(String image) {
     return engine
         .hasImage(image)
-        .flatMap(
-            present ->
-                present ? Uni.createFrom().voidItem() : Uni.createFrom().failure(pull(image)));
+        .flatMap(present ->
+            present ? Uni.createFrom().voidItem() : Uni.createFrom().failure(pull(image)));
   }
 
   private OperationFailure pull(String image) {

@@ -44,17 +44,15 @@ final class LoadBalancerDriver extends ContainerDriver {
     return images
         .require(image)
         .chain(() -> engine.inspectNetwork(attempt.input(PartKinds.NETWORK)))
-        .flatMap(
-            network -> {
-              Subnet subnet = NetworkDriver.subnet(network);
-              Attachment where =
-                  new Attachment(network.path("Name").asText(), subnet.loadBalancer());
-              Uni<Map<String, Object>> bindings =
-                  wanted.published()
-                      ? ports.chooseBindings(subnet, wanted.port())
-                      : Uni.createFrom().item(Map.<String, Object>of());
-              return bindings.map(chosen -> describe(attempt, image, where, chosen));
-            })
+        .flatMap(network -> {
+          Subnet subnet = NetworkDriver.subnet(network);
+          Attachment where = new Attachment(network.path("Name").asText(), subnet.loadBalancer());
+          Uni<Map<String, Object>> bindings =
+              wanted.published()
+                  ? ports.chooseBindings(subnet, wanted.port())
+                  : Uni.createFrom().item(Map.<String, Object>of());
+          return bindings.map(chosen -> describe(attempt, image, where, chosen));
+        })
         .flatMap(request -> engine.createContainer(wanted.name(), request));
   }
 
@@ -79,11 +77,10 @@ final class LoadBalancerDriver extends ContainerDriver {
     Params.LoadBalancer wanted = attempt.parameters(Params.LoadBalancer.class);
     return engine
         .inspectContainer(id)
-        .flatMap(
-            container ->
-                wanted.published() && PublishedPorts.read(container, wanted.port()).isEmpty()
-                    ? replace(attempt, id)
-                    : load(attempt, id, container));
+        .flatMap(container ->
+            wanted.published() && PublishedPorts.read(container, wanted.port()).isEmpty()
+                ? replace(attempt, id)
+                : load(attempt, id, container));
   }
 
   // An engine cannot add a port to a container. After a crash here, the part counts as lost, and
@@ -99,11 +96,10 @@ final class LoadBalancerDriver extends ContainerDriver {
     Params.LoadBalancer wanted = attempt.parameters(Params.LoadBalancer.class);
     HaProxyConfig config = HaProxyConfig.of(wanted, attempt.request().serial());
     return write(id, config)
-        .call(
-            () ->
-                container.path("State").path("Running").asBoolean()
-                    ? engine.signalContainer(id, "SIGHUP")
-                    : start(id, wanted, container))
+        .call(() ->
+            container.path("State").path("Running").asBoolean()
+                ? engine.signalContainer(id, "SIGHUP")
+                : start(id, wanted, container))
         .call(() -> awaitLoaded(id, wanted.name(), config, LOOKS))
         .chain(() -> engine.findMachine())
         .map(machine -> PartOutcome.ready(id, attributes(wanted, container, machine)));
@@ -115,11 +111,10 @@ final class LoadBalancerDriver extends ContainerDriver {
     attributes.put(PartKinds.ADDRESS, Labels.read(container.path("Config"), Labels.ADDRESS));
     attributes.put(PartKinds.SERVERS, String.join(",", wanted.servers()));
     PublishedPorts.read(container, wanted.port())
-        .ifPresent(
-            port -> {
-              attributes.put(PartKinds.PUBLISHED_HOST, machine);
-              attributes.put(PartKinds.PUBLISHED_PORT, port.toString());
-            });
+        .ifPresent(port -> {
+          attributes.put(PartKinds.PUBLISHED_HOST, machine);
+          attributes.put(PartKinds.PUBLISHED_PORT, port.toString());
+        });
     return attributes;
   }
 
@@ -128,17 +123,15 @@ final class LoadBalancerDriver extends ContainerDriver {
     Optional<Integer> port = PublishedPorts.read(container, wanted.port());
     return engine
         .startContainer(id)
-        .onFailure(
-            failure ->
-                port.isPresent() && String.valueOf(failure.getMessage()).contains(":" + port.get()))
-        .transform(
-            failure ->
-                OperationFailure.transientProblem(
-                    "PublishedPortTaken",
-                    ("Port %d is already in use on the container engine's host: free the port, or remove"
-                            + " container %s so that it is recreated with another port. %s")
-                        .formatted(port.orElseThrow(), wanted.name(), failure.getMessage()),
-                    null));
+        .onFailure(failure ->
+            port.isPresent() && String.valueOf(failure.getMessage()).contains(":" + port.get()))
+        .transform(failure ->
+            OperationFailure.transientProblem(
+                "PublishedPortTaken",
+                ("Port %d is already in use on the container engine's host: free the port, or remove"
+                        + " container %s so that it is recreated with another port. %s")
+                    .formatted(port.orElseThrow(), wanted.name(), failure.getMessage()),
+                null));
   }
 
   // Upstream has seen HAProxy reload a file that the engine had not written yet
@@ -147,38 +140,34 @@ final class LoadBalancerDriver extends ContainerDriver {
     return engine
         .writeFiles(id, new Archive().file(HaProxyConfig.PATH, 0644, config.text()))
         .chain(() -> engine.readFile(id, HaProxyConfig.PATH))
-        .invoke(
-            found -> {
-              if (!found.equals(Optional.of(config.text()))) {
-                throw EngineFailures.of(
-                    Category.NOT_YET,
-                    "The load balancer has not applied its new configuration yet");
-              }
-            });
+        .invoke(found -> {
+          if (!found.equals(Optional.of(config.text()))) {
+            throw EngineFailures.of(
+                Category.NOT_YET, "The load balancer has not applied its new configuration yet");
+          }
+        });
   }
 
   // HAProxy drops a signal that arrives while it starts or reloads. The next try signals again.
   private Uni<Void> awaitLoaded(String id, String name, HaProxyConfig config, int looks) {
     return engine
         .hasFile(id, config.marker())
-        .flatMap(
-            loaded -> {
-              if (loaded) {
-                return Uni.createFrom().voidItem();
-              }
-              if (looks == 1) {
-                return engine
-                    .inspectContainer(id)
-                    .flatMap(
-                        container -> Uni.createFrom().<Void>failure(notLoaded(name, container)));
-              }
-              return Uni.createFrom()
-                  .voidItem()
-                  .onItem()
-                  .delayIt()
-                  .by(LOOK_AGAIN)
-                  .chain(() -> awaitLoaded(id, name, config, looks - 1));
-            });
+        .flatMap(loaded -> {
+          if (loaded) {
+            return Uni.createFrom().voidItem();
+          }
+          if (looks == 1) {
+            return engine
+                .inspectContainer(id)
+                .flatMap(container -> Uni.createFrom().<Void>failure(notLoaded(name, container)));
+          }
+          return Uni.createFrom()
+              .voidItem()
+              .onItem()
+              .delayIt()
+              .by(LOOK_AGAIN)
+              .chain(() -> awaitLoaded(id, name, config, looks - 1));
+        });
   }
 
   private static RuntimeException notLoaded(String name, JsonNode container) {

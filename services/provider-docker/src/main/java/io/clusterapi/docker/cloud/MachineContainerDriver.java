@@ -57,28 +57,26 @@ final class MachineContainerDriver extends ContainerDriver {
     return images
         .require(image)
         .chain(() -> engine.inspectNetwork(wanted.network()))
-        .flatMap(
-            network ->
-                engine
-                    .listContainers(Labels.ADDRESS)
-                    .map(others -> attach(Labels.hostId(attempt), network, others)))
-        .flatMap(
-            where -> {
-              Map<String, Object> request =
-                  request(
-                      attempt,
-                      image,
-                      wanted.controlPlane() ? "control-plane" : "worker",
-                      where,
-                      hostConfig(
-                          info,
-                          wanted.mounts(),
-                          attempt.input(PartKinds.sibling(attempt.key(), PartKinds.VOLUME))));
-              request.put("Hostname", wanted.hostname());
-              // systemd writes its progress to the container's log only through a terminal.
-              request.put("Tty", true);
-              return engine.createContainer(wanted.name(), request);
-            });
+        .flatMap(network ->
+            engine
+                .listContainers(Labels.ADDRESS)
+                .map(others -> attach(Labels.hostId(attempt), network, others)))
+        .flatMap(where -> {
+          Map<String, Object> request =
+              request(
+                  attempt,
+                  image,
+                  wanted.controlPlane() ? "control-plane" : "worker",
+                  where,
+                  hostConfig(
+                      info,
+                      wanted.mounts(),
+                      attempt.input(PartKinds.sibling(attempt.key(), PartKinds.VOLUME))));
+          request.put("Hostname", wanted.hostname());
+          // systemd writes its progress to the container's log only through a terminal.
+          request.put("Tty", true);
+          return engine.createContainer(wanted.name(), request);
+        });
   }
 
   private synchronized Attachment attach(String owner, JsonNode network, List<JsonNode> others) {
@@ -91,12 +89,11 @@ final class MachineContainerDriver extends ContainerDriver {
             .addressesFor(owner)
             .filter(candidate -> !taken.contains(candidate))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    EngineFailures.of(
-                        Category.QUOTA,
-                        "The cluster's network %s has no free address: use fewer machines"
-                            .formatted(subnet)));
+            .orElseThrow(() ->
+                EngineFailures.of(
+                    Category.QUOTA,
+                    "The cluster's network %s has no free address: use fewer machines"
+                        .formatted(subnet)));
     chosen.put(owner, address);
     if (chosen.size() > REMEMBERED) {
       chosen.remove(chosen.keySet().iterator().next());

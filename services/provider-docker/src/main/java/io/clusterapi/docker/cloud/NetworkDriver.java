@@ -46,12 +46,11 @@ final class NetworkDriver implements PartDriver {
   public Uni<Optional<String>> find(PartTry attempt) {
     return engine
         .listNetworks()
-        .map(
-            all ->
-                all.stream()
-                    .filter(network -> Labels.isOwned(network, attempt))
-                    .map(NetworkDriver::id)
-                    .findFirst());
+        .map(all ->
+            all.stream()
+                .filter(network -> Labels.isOwned(network, attempt))
+                .map(NetworkDriver::id)
+                .findFirst());
   }
 
   @Override
@@ -60,22 +59,21 @@ final class NetworkDriver implements PartDriver {
     return engine
         .listNetworks()
         .map(all -> chooseSubnet(all, attempt))
-        .flatMap(
-            subnet ->
-                engine.createNetwork(
+        .flatMap(subnet ->
+            engine.createNetwork(
+                name,
+                Map.of(
+                    "Name",
                     name,
-                    Map.of(
-                        "Name",
-                        name,
-                        "Driver",
-                        "bridge",
-                        // Older versions of Docker allow two networks of one name without it.
-                        "CheckDuplicate",
-                        true,
-                        "Labels",
-                        Labels.of(attempt),
-                        "IPAM",
-                        ipam(subnet))));
+                    "Driver",
+                    "bridge",
+                    // Older versions of Docker allow two networks of one name without it.
+                    "CheckDuplicate",
+                    true,
+                    "Labels",
+                    Labels.of(attempt),
+                    "IPAM",
+                    ipam(subnet))));
   }
 
   private static Map<String, Object> ipam(Subnet subnet) {
@@ -90,13 +88,12 @@ final class NetworkDriver implements PartDriver {
         .networksFor(attempt.owner().mark())
         .filter(subnet -> taken.stream().noneMatch(subnet::overlaps))
         .findFirst()
-        .orElseThrow(
-            () ->
-                EngineFailures.of(
-                    Category.QUOTA,
-                    ("The container engine's networks use every /24 of %s: remove a network, or set"
-                            + " capi.docker.addresses to another range")
-                        .formatted(addresses)));
+        .orElseThrow(() ->
+            EngineFailures.of(
+                Category.QUOTA,
+                ("The container engine's networks use every /24 of %s: remove a network, or set"
+                        + " capi.docker.addresses to another range")
+                    .formatted(addresses)));
   }
 
   private static Stream<Subnet> subnets(JsonNode network) {
@@ -127,16 +124,14 @@ final class NetworkDriver implements PartDriver {
     return engine
         .listNetworks()
         .map(all -> all.stream().map(NetworkDriver::id).toList())
-        .map(
-            ids ->
-                parts.stream()
-                    .map(
-                        part ->
-                            Sighting.of(
-                                part.id(),
-                                ids.contains(part.id()) ? Presence.READY : Presence.GONE,
-                                Map.of()))
-                    .toList());
+        .map(ids ->
+            parts.stream()
+                .map(part ->
+                    Sighting.of(
+                        part.id(),
+                        ids.contains(part.id()) ? Presence.READY : Presence.GONE,
+                        Map.of()))
+                .toList());
   }
 
   private static String id(JsonNode network) {

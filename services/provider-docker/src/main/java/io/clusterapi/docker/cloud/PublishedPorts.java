@@ -33,9 +33,8 @@ final class PublishedPorts {
   Uni<Map<String, Object>> chooseBindings(Subnet network, int port) {
     return engine
         .findMachine()
-        .flatMap(
-            machine ->
-                findFree(machine, network, 0).map(published -> bindings(machine, published, port)));
+        .flatMap(machine ->
+            findFree(machine, network, 0).map(published -> bindings(machine, published, port)));
   }
 
   /** A remote engine listens on all its addresses, since NAT may hide the one that we call. */
@@ -49,20 +48,19 @@ final class PublishedPorts {
     int port = FIRST + choice * NETWORKS + network.number();
     return connections
         .tryOut(machine, port)
-        .flatMap(
-            failure -> {
-              if (failure.isPresent()) {
-                return Uni.createFrom().item(port);
-              }
-              if (choice + 1 == CHOICES) {
-                throw EngineFailures.of(
-                    Category.NOT_YET,
-                    ("The load balancer needs port %d of %s, but another program is using it: stop"
-                            + " that program")
-                        .formatted(port, machine));
-              }
-              return findFree(machine, network, choice + 1);
-            });
+        .flatMap(failure -> {
+          if (failure.isPresent()) {
+            return Uni.createFrom().item(port);
+          }
+          if (choice + 1 == CHOICES) {
+            throw EngineFailures.of(
+                Category.NOT_YET,
+                ("The load balancer needs port %d of %s, but another program is using it: stop"
+                        + " that program")
+                    .formatted(port, machine));
+          }
+          return findFree(machine, network, choice + 1);
+        });
   }
 
   /** The host's port for this port of an inspected container. */

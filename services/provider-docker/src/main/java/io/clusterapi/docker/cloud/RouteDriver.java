@@ -37,10 +37,9 @@ final class RouteDriver extends LookedUpDriver {
     return engine
         .readInfo()
         .invoke(RouteDriver::requireNodes)
-        .flatMap(
-            info ->
-                findAddress(attempt)
-                    .flatMap(address -> choose(address, route, EngineInfo.hidesContainers(info))))
+        .flatMap(info ->
+            findAddress(attempt)
+                .flatMap(address -> choose(address, route, EngineInfo.hidesContainers(info))))
         .map(Optional::of);
   }
 
@@ -55,16 +54,13 @@ final class RouteDriver extends LookedUpDriver {
   private Uni<String> findAddress(PartTry attempt) {
     return engine
         .listContainers(Labels.ownedBy(attempt))
-        .map(
-            owned ->
-                owned.stream()
-                    .filter(container -> container.path("State").asText().equals("running"))
-                    .map(container -> Labels.read(container, Labels.ADDRESS))
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            EngineFailures.of(
-                                Category.NOT_YET, "The load balancer is not running")));
+        .map(owned ->
+            owned.stream()
+                .filter(container -> container.path("State").asText().equals("running"))
+                .map(container -> Labels.read(container, Labels.ADDRESS))
+                .findFirst()
+                .orElseThrow(
+                    () -> EngineFailures.of(Category.NOT_YET, "The load balancer is not running")));
   }
 
   // A hidden address is not tried: a VPN that accepts every connection would answer for it.
@@ -77,32 +73,30 @@ final class RouteDriver extends LookedUpDriver {
                     Optional.of(
                         "the container engine's network is not reachable from outside the engine"))
             : connections.tryOut(address, route.port());
-    return direct.flatMap(
-        failure -> {
-          if (failure.isEmpty()) {
-            return Uni.createFrom().item(endpoint);
-          }
-          return route.published() == null
-              ? Uni.createFrom().item(PartKinds.HIDDEN)
-              : tryPublished(route.published(), "%s (%s)".formatted(endpoint, failure.get()));
-        });
+    return direct.flatMap(failure -> {
+      if (failure.isEmpty()) {
+        return Uni.createFrom().item(endpoint);
+      }
+      return route.published() == null
+          ? Uni.createFrom().item(PartKinds.HIDDEN)
+          : tryPublished(route.published(), "%s (%s)".formatted(endpoint, failure.get()));
+    });
   }
 
   private Uni<String> tryPublished(Params.Published published, String tried) {
     return connections
         .tryOut(published.host(), published.port())
-        .map(
-            failure -> {
-              if (failure.isEmpty()) {
-                return PartKinds.PUBLISHED_PORT;
-              }
-              throw OperationFailure.throttled(
-                  "LoadBalancerUnreachable",
-                  ("The load balancer is running, but the provider cannot connect to %s or to its published"
-                          + " port %s:%d (%s): open that port in the firewall."
-                          + " If you reach the container engine through a tunnel, forward that port too")
-                      .formatted(tried, published.host(), published.port(), failure.get()),
-                  AGAIN);
-            });
+        .map(failure -> {
+          if (failure.isEmpty()) {
+            return PartKinds.PUBLISHED_PORT;
+          }
+          throw OperationFailure.throttled(
+              "LoadBalancerUnreachable",
+              ("The load balancer is running, but the provider cannot connect to %s or to its published"
+                      + " port %s:%d (%s): open that port in the firewall."
+                      + " If you reach the container engine through a tunnel, forward that port too")
+                  .formatted(tried, published.host(), published.port(), failure.get()),
+              AGAIN);
+        });
   }
 }

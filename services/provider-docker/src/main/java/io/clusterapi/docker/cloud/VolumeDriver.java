@@ -34,12 +34,11 @@ final class VolumeDriver implements PartDriver {
   public Uni<Optional<String>> find(PartTry attempt) {
     return engine
         .listVolumes(Labels.ownedBy(attempt))
-        .map(
-            all ->
-                all.stream()
-                    .filter(volume -> Labels.isOwned(volume, attempt))
-                    .map(volume -> volume.path("Name").asText())
-                    .findFirst());
+        .map(all ->
+            all.stream()
+                .filter(volume -> Labels.isOwned(volume, attempt))
+                .map(volume -> volume.path("Name").asText())
+                .findFirst());
   }
 
   @Override
@@ -47,17 +46,16 @@ final class VolumeDriver implements PartDriver {
     String name = attempt.parameters(Params.Named.class).name();
     return engine
         .createVolume(name, Labels.of(attempt))
-        .map(
-            volume -> {
-              if (!Labels.isOwned(volume, attempt)) {
-                throw EngineFailures.of(
-                    Category.ALREADY_EXISTS,
-                    ("Volume %s exists but does not belong to this machine: remove it, or delete"
-                            + " this machine")
-                        .formatted(name));
-              }
-              return name;
-            });
+        .map(volume -> {
+          if (!Labels.isOwned(volume, attempt)) {
+            throw EngineFailures.of(
+                Category.ALREADY_EXISTS,
+                ("Volume %s exists but does not belong to this machine: remove it, or delete"
+                        + " this machine")
+                    .formatted(name));
+          }
+          return name;
+        });
   }
 
   @Override

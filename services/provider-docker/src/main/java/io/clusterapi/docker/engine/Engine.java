@@ -178,10 +178,9 @@ public final class Engine implements AutoCloseable {
             call(
                 "read %s of container %s".formatted(path, shorten(id)),
                 Request.of("GET", archive(id, path))))
-        .map(
-            answer ->
-                Optional.ofNullable(answer)
-                    .map(found -> Archive.firstText(found.body(), LONGEST_FILE)));
+        .map(answer ->
+            Optional.ofNullable(answer)
+                .map(found -> Archive.firstText(found.body(), LONGEST_FILE)));
   }
 
   public Uni<Boolean> hasFile(String id, String path) {
@@ -208,14 +207,13 @@ public final class Engine implements AutoCloseable {
             Request.of("POST", "/images/create?fromImage=" + encode(image)),
             SILENT_PULL,
             line -> error.compareAndSet(null, findError(tree(line))))
-        .invoke(
-            () -> {
-              if (error.get() != null) {
-                throw EngineFailures.of(
-                    Category.NOT_YET,
-                    "The container engine could not %s: %s".formatted(action, error.get()));
-              }
-            })
+        .invoke(() -> {
+          if (error.get() != null) {
+            throw EngineFailures.of(
+                Category.NOT_YET,
+                "The container engine could not %s: %s".formatted(action, error.get()));
+          }
+        })
         .replaceWithVoid();
   }
 
@@ -275,13 +273,12 @@ public final class Engine implements AutoCloseable {
                     action,
                     http.send(address(), request, silence, lines),
                     answer -> new Receipt(answer.status(), Map.of()))
-                .invoke(
-                    answer -> {
-                      // 304: the container runs already.
-                      if (answer.status() >= 300 && answer.status() != 304) {
-                        throw EngineFailures.refused(action, answer);
-                      }
-                    }));
+                .invoke(answer -> {
+                  // 304: the container runs already.
+                  if (answer.status() >= 300 && answer.status() != 304) {
+                    throw EngineFailures.refused(action, answer);
+                  }
+                }));
   }
 
   private EngineAddress address() {

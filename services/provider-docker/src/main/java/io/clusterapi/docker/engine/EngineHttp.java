@@ -72,28 +72,25 @@ final class EngineHttp implements AutoCloseable {
   Uni<Answer> send(
       EngineAddress address, Request request, Duration silence, Consumer<String> lines) {
     return Uni.createFrom()
-        .emitter(
-            emitter -> {
-              ChannelFuture connecting =
-                  new Bootstrap()
-                      .group(loop)
-                      .channel(
-                          address.isFile() ? NioDomainSocketChannel.class : NioSocketChannel.class)
-                      .handler(pipeline(silence, new Reader(emitter, lines)))
-                      .connect(address.socket());
-              emitter.onTermination(() -> connecting.channel().close());
-              connecting.addListener(
-                  done -> {
-                    if (done.isSuccess()) {
-                      connecting
-                          .channel()
-                          .writeAndFlush(encode(address, request))
-                          .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
-                    } else {
-                      emitter.fail(new NotConnected(done.cause()));
-                    }
-                  });
-            });
+        .emitter(emitter -> {
+          ChannelFuture connecting =
+              new Bootstrap()
+                  .group(loop)
+                  .channel(address.isFile() ? NioDomainSocketChannel.class : NioSocketChannel.class)
+                  .handler(pipeline(silence, new Reader(emitter, lines)))
+                  .connect(address.socket());
+          emitter.onTermination(() -> connecting.channel().close());
+          connecting.addListener(done -> {
+            if (done.isSuccess()) {
+              connecting
+                  .channel()
+                  .writeAndFlush(encode(address, request))
+                  .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+            } else {
+              emitter.fail(new NotConnected(done.cause()));
+            }
+          });
+        });
   }
 
   private static ChannelInitializer<Channel> pipeline(Duration silence, Reader reader) {

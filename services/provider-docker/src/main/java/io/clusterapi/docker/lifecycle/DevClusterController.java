@@ -118,10 +118,9 @@ public final class DevClusterController extends InfraClusterController<DevCluste
     for (DevMachine machine : keys.flatMap(key -> snapshot.find(HOSTS, key).stream()).toList()) {
       HostRequest.of(machine, snapshot)
           .filter(request -> request.controlPlane() && !Marks.deleting(machine))
-          .ifPresent(
-              request ->
-                  DevMachineController.address(machine)
-                      .ifPresent(isLeaving(request, snapshot) ? leaving::add : staying::add));
+          .ifPresent(request ->
+              DevMachineController.address(machine)
+                  .ifPresent(isLeaving(request, snapshot) ? leaving::add : staying::add));
     }
     return List.copyOf(staying.isEmpty() ? leaving : staying);
   }

@@ -72,14 +72,12 @@ public final class DevMachineController
   protected Optional<Diagnosis> refusal(
       DevMachine object, DevCluster cluster, ClusterSnapshot snapshot) {
     return findForbidden(MachineParts.mounts(object), allowedMounts)
-        .map(
-            path ->
-                Diagnosis.at(
-                        "spec.backend.docker.extraMounts",
-                        "the host path %s is not allowed".formatted(path))
-                    .fixInTemplate(
-                        "remove it",
-                        ", or ask the operator to add it to capi.docker.allowed-mounts"));
+        .map(path ->
+            Diagnosis.at(
+                    "spec.backend.docker.extraMounts",
+                    "the host path %s is not allowed".formatted(path))
+                .fixInTemplate(
+                    "remove it", ", or ask the operator to add it to capi.docker.allowed-mounts"));
   }
 
   @Override
@@ -98,13 +96,12 @@ public final class DevMachineController
         .ready(PartKinds.CONTAINER)
         .map(container -> container.attribute(PartKinds.ADDRESS))
         .filter(address -> !address.isEmpty())
-        .ifPresent(
-            address ->
-                status.addresses =
-                    List.of(
-                        address("Hostname", DockerNames.hostname(object)),
-                        address(INTERNAL_IP, address),
-                        address("ExternalIP", address)));
+        .ifPresent(address ->
+            status.addresses =
+                List.of(
+                    address("Hostname", DockerNames.hostname(object)),
+                    address(INTERNAL_IP, address),
+                    address("ExternalIP", address)));
     if (parts.id(PartKinds.BOOT).isPresent()) {
       if (object.getSpec().providerID == null) {
         object.getSpec().providerID = DockerNames.providerId(parts.asMarked(object));
@@ -120,13 +117,12 @@ public final class DevMachineController
       return Conditions.of(DevConditions.CONTAINER, true, "Provisioned", "");
     }
     return problem(DevConditions.CONTAINER, parts, PartKinds.VOLUME, PartKinds.CONTAINER)
-        .orElseGet(
-            () ->
-                Conditions.of(
-                    DevConditions.CONTAINER,
-                    false,
-                    "NotProvisioned",
-                    "Waiting for the container engine"));
+        .orElseGet(() ->
+            Conditions.of(
+                DevConditions.CONTAINER,
+                false,
+                "NotProvisioned",
+                "Waiting for the container engine"));
   }
 
   private static Condition bootstrap(Parts parts) {
@@ -138,10 +134,9 @@ public final class DevMachineController
             ? "the container"
             : parts.part(PartKinds.BOOT).isEmpty() ? "the load balancer" : "kubeadm";
     return problem(DevConditions.BOOTSTRAP, parts, PartKinds.BOOT, PartKinds.NODE)
-        .orElseGet(
-            () ->
-                Conditions.of(
-                    DevConditions.BOOTSTRAP, false, "NotCompleted", "Waiting for " + waitsFor));
+        .orElseGet(() ->
+            Conditions.of(
+                DevConditions.BOOTSTRAP, false, "NotCompleted", "Waiting for " + waitsFor));
   }
 
   /** A False condition with the first problem of these parts. */

@@ -74,14 +74,13 @@ public final class DevPoolController extends InfraPoolController<DevMachinePool,
 
   private Optional<Diagnosis> refuseMounts(DevMachinePool pool) {
     return DevMachineController.findForbidden(PoolParts.mounts(pool), allowedMounts)
-        .map(
-            path ->
-                Diagnosis.at(
-                        "spec.backend.docker.extraMounts",
-                        "the host path %s is not allowed".formatted(path))
-                    .fix(
-                        "remove the mount, or ask the administrator to add the path to the provider's setting"
-                            + " capi.docker.allowed-mounts"));
+        .map(path ->
+            Diagnosis.at(
+                    "spec.backend.docker.extraMounts",
+                    "the host path %s is not allowed".formatted(path))
+                .fix(
+                    "remove the mount, or ask the administrator to add the path to the provider's setting"
+                        + " capi.docker.allowed-mounts"));
   }
 
   @Override

@@ -19,11 +19,10 @@ final class Unsupported {
 
   static Optional<Diagnosis> in(DevMachineSpec spec) {
     return first(DevRefusals.ofMachine(Mapper.valueToTree(spec), "spec"))
-        .or(
-            () ->
-                Optional.ofNullable(spec.backend.docker.preLoadImages)
-                    .filter(images -> !images.isEmpty())
-                    .map(_ -> Diagnosis.of("spec" + DevRefusals.PRELOADING)));
+        .or(() ->
+            Optional.ofNullable(spec.backend.docker.preLoadImages)
+                .filter(images -> !images.isEmpty())
+                .map(_ -> Diagnosis.of("spec" + DevRefusals.PRELOADING)));
   }
 
   private static Optional<Diagnosis> first(List<FieldError> refusals) {

@@ -66,11 +66,10 @@ public final class ClusterParts {
     return known
         .ready(PartKinds.LOAD_BALANCER)
         .filter(balancer -> !balancer.attribute(PartKinds.PUBLISHED_PORT).isEmpty())
-        .map(
-            balancer ->
-                new Params.Published(
-                    balancer.attribute(PartKinds.PUBLISHED_HOST),
-                    Integer.parseInt(balancer.attribute(PartKinds.PUBLISHED_PORT))));
+        .map(balancer ->
+            new Params.Published(
+                balancer.attribute(PartKinds.PUBLISHED_HOST),
+                Integer.parseInt(balancer.attribute(PartKinds.PUBLISHED_PORT))));
   }
 
   /** An endpoint of the user's own leads to the load balancer in a way that the user has made. */

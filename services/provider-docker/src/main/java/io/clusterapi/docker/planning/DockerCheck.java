@@ -45,20 +45,15 @@ public final class DockerCheck implements CheckRules {
     List<Probe<?>> probes = new ArrayList<>();
     cluster
         .all(PartKinds.LOAD_BALANCER, Params.LoadBalancer.class)
-        .forEach(
-            one ->
-                probes.add(
-                    image(
-                        cluster.site(),
-                        "spec.backend.docker.loadBalancer",
-                        new BalancerImage(one))));
+        .forEach(one ->
+            probes.add(
+                image(cluster.site(), "spec.backend.docker.loadBalancer", new BalancerImage(one))));
     for (Sketch sketch : machines) {
       sketch
           .all(PartKinds.CONTAINER, Params.Container.class)
-          .forEach(
-              one ->
-                  probes.add(
-                      image(sketch.site(), "spec.backend.docker.customImage", new NodeImage(one))));
+          .forEach(one ->
+              probes.add(
+                  image(sketch.site(), "spec.backend.docker.customImage", new NodeImage(one))));
     }
     return probes;
   }

@@ -25,16 +25,15 @@ public final class MachineParts {
     context
         .clusterParts()
         .id(PartKinds.NETWORK)
-        .ifPresent(
-            network ->
-                parts.add(
-                    PartSpec.of(
-                            PartKinds.CONTAINER,
-                            PartKinds.CONTAINER,
-                            container(machine, context, network))
-                        .dependsOn(PartKinds.VOLUME)
-                        .watched()
-                        .irreplaceable()));
+        .ifPresent(network ->
+            parts.add(
+                PartSpec.of(
+                        PartKinds.CONTAINER,
+                        PartKinds.CONTAINER,
+                        container(machine, context, network))
+                    .dependsOn(PartKinds.VOLUME)
+                    .watched()
+                    .irreplaceable()));
     if (known.part(PartKinds.CONTAINER).filter(MachineParts::isLost).isPresent()) {
       // Otherwise the provider would wait for this container's boot and Node for ever.
       return DesiredParts.all(parts);
@@ -107,10 +106,9 @@ public final class MachineParts {
     return mounts == null
         ? List.of()
         : mounts.stream()
-            .map(
-                mount ->
-                    new Params.Mount(
-                        mount.hostPath, mount.containerPath, Boolean.TRUE.equals(mount.readOnly)))
+            .map(mount ->
+                new Params.Mount(
+                    mount.hostPath, mount.containerPath, Boolean.TRUE.equals(mount.readOnly)))
             .toList();
   }
 }

@@ -21,12 +21,10 @@ public record PoolMember(int number, Params.Container container, Parts parts) {
   public static List<PoolMember> all(Parts pool) {
     Map<Integer, Map<String, PartState>> byNumber = new TreeMap<>();
     pool.parts()
-        .forEach(
-            (key, part) ->
-                byNumber
-                    .computeIfAbsent(
-                        Integer.valueOf(PartKinds.instance(key)), _ -> new TreeMap<>())
-                    .put(key, part));
+        .forEach((key, part) ->
+            byNumber
+                .computeIfAbsent(Integer.valueOf(PartKinds.instance(key)), _ -> new TreeMap<>())
+                .put(key, part));
     return byNumber.entrySet().stream()
         .map(entry -> of(entry.getKey(), new Parts(entry.getValue())))
         .toList();
@@ -70,11 +68,10 @@ public record PoolMember(int number, Params.Container container, Parts parts) {
   /** Whether one of its parts is being removed or has been. An instance never comes back. */
   public boolean isEnding() {
     return parts.parts().values().stream()
-        .anyMatch(
-            part ->
-                part.incarnation() > 0
-                    || part.phase() == PartPhase.DELETING
-                    || part.phase() == PartPhase.TERMINATING);
+        .anyMatch(part ->
+            part.incarnation() > 0
+                || part.phase() == PartPhase.DELETING
+                || part.phase() == PartPhase.TERMINATING);
   }
 
   boolean hasEnded() {

@@ -47,17 +47,16 @@ class EngineTest {
         ServerSocketChannel.open(StandardProtocolFamily.UNIX)
             .bind(UnixDomainSocketAddress.of(folder.resolve("engine.sock")));
     var unused =
-        threads.submit(
-            () -> {
-              try (server;
-                  SocketChannel client = server.accept()) {
-                new BufferedReader(Channels.newReader(client, StandardCharsets.UTF_8))
-                    .lines()
-                    .takeWhile(line -> !line.isEmpty())
-                    .forEach(_ -> {});
-                return client.write(StandardCharsets.UTF_8.encode(answer));
-              }
-            });
+        threads.submit(() -> {
+          try (server;
+              SocketChannel client = server.accept()) {
+            new BufferedReader(Channels.newReader(client, StandardCharsets.UTF_8))
+                .lines()
+                .takeWhile(line -> !line.isEmpty())
+                .forEach(_ -> {});
+            return client.write(StandardCharsets.UTF_8.encode(answer));
+          }
+        });
   }
 
   @Test

@@ -21,10 +21,9 @@ final class CurrentUser {
             "Looking up the MAAS user that owns the API key",
             "users/",
             Form.of("op", "whoami"))
-        .map(
-            user ->
-                new MaasCheck.User(
-                    user.path("username").asText(), user.path("is_superuser").asBoolean()));
+        .map(user ->
+            new MaasCheck.User(
+                user.path("username").asText(), user.path("is_superuser").asBoolean()));
   }
 
   /** Only a match is answered from memory, because a user can be renamed. */

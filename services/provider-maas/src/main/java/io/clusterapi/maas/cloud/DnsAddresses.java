@@ -59,12 +59,11 @@ final class DnsAddresses {
     return new MachinesApi(maas)
         .list(account, Form.all("id", wanted.hosts()))
         .flatMap(hosts -> ownership.selectHeld(account, hosts))
-        .map(
-            hosts ->
-                hosts.stream()
-                    .filter(host -> !host.leaving() && !HostView.free(host.state()))
-                    .flatMap(host -> host.addresses().stream())
-                    .toList());
+        .map(hosts ->
+            hosts.stream()
+                .filter(host -> !host.leaving() && !HostView.free(host.state()))
+                .flatMap(host -> host.addresses().stream())
+                .toList());
   }
 
   /** Each write reloads all zones of MAAS, so an unchanged name is not written. */
@@ -97,11 +96,10 @@ final class DnsAddresses {
 
   private Uni<Boolean> isOnlyIn(Account account, JsonNode name, String ip) {
     return maas.get(account, "Listing DNS names", "dnsresources/", Form.NONE)
-        .map(
-            all ->
-                all.valueStream()
-                    .filter(other -> of(other).contains(ip))
-                    .allMatch(other -> other.path("id").equals(name.path("id"))));
+        .map(all ->
+            all.valueStream()
+                .filter(other -> of(other).contains(ip))
+                .allMatch(other -> other.path("id").equals(name.path("id"))));
   }
 
   /** Without {@code force}, MAAS frees only the caller's reservation, and otherwise answers 400. */

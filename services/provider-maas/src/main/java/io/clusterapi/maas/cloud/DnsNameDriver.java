@@ -65,34 +65,32 @@ final class DnsNameDriver extends DescribedDriver {
             "dnsresources/",
             Form.of("fqdn", fqdn))
         .onFailure(DnsNameDriver::hasNoDomain)
-        .recoverWithUni(
-            _ ->
-                removes(attempt)
-                    ? Uni.createFrom().item(JsonNodeFactory.instance.arrayNode())
-                    : Uni.createFrom().failure(noDomain(fqdn)))
-        .map(
-            answer -> {
-              if (answer.isEmpty()) {
-                return Optional.empty();
-              }
-              JsonNode found = answer.get(0);
-              if (!owners(found).contains(attempt.owner().mark())) {
-                if (removes(attempt)) {
-                  return Optional.empty();
-                }
-                throw MaasFailures.exception(
-                    Category.ALREADY_EXISTS,
-                    "",
-                    ("The DNS name %s already exists in MAAS and does not belong to %s %s/%s: delete the name"
-                            + " in MAAS, or create the cluster again and set spec.controlPlaneEndpoint to another name")
-                        .formatted(
-                            fqdn,
-                            attempt.owner().kind(),
-                            attempt.owner().namespace(),
-                            attempt.owner().name()));
-              }
-              return Optional.of(found.path("id").asText());
-            });
+        .recoverWithUni(_ ->
+            removes(attempt)
+                ? Uni.createFrom().item(JsonNodeFactory.instance.arrayNode())
+                : Uni.createFrom().failure(noDomain(fqdn)))
+        .map(answer -> {
+          if (answer.isEmpty()) {
+            return Optional.empty();
+          }
+          JsonNode found = answer.get(0);
+          if (!owners(found).contains(attempt.owner().mark())) {
+            if (removes(attempt)) {
+              return Optional.empty();
+            }
+            throw MaasFailures.exception(
+                Category.ALREADY_EXISTS,
+                "",
+                ("The DNS name %s already exists in MAAS and does not belong to %s %s/%s: delete the name"
+                        + " in MAAS, or create the cluster again and set spec.controlPlaneEndpoint to another name")
+                    .formatted(
+                        fqdn,
+                        attempt.owner().kind(),
+                        attempt.owner().namespace(),
+                        attempt.owner().name()));
+          }
+          return Optional.of(found.path("id").asText());
+        });
   }
 
   private static boolean removes(PartTry attempt) {
@@ -124,16 +122,12 @@ final class DnsNameDriver extends DescribedDriver {
             "dnsresourcerecords/",
             mark(fqdn, attempt))
         .flatMap(_ -> find(attempt))
-        .map(
-            found ->
-                found.orElseThrow(
-                    () ->
-                        MaasFailures.exception(
-                            Category.UNKNOWN_OUTCOME,
-                            "",
-                            "The DNS name "
-                                + fqdn
-                                + " was created, but MAAS does not list it yet")));
+        .map(found ->
+            found.orElseThrow(() ->
+                MaasFailures.exception(
+                    Category.UNKNOWN_OUTCOME,
+                    "",
+                    "The DNS name " + fqdn + " was created, but MAAS does not list it yet")));
   }
 
   @Override
@@ -148,12 +142,11 @@ final class DnsNameDriver extends DescribedDriver {
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return requireOurs(attempt, id)
-        .chain(
-            () ->
-                maas.delete(
-                    attempt.account(),
-                    "Deleting the DNS name of " + attempt.owner().name(),
-                    "dnsresources/" + id + "/"))
+        .chain(() ->
+            maas.delete(
+                attempt.account(),
+                "Deleting the DNS name of " + attempt.owner().name(),
+                "dnsresources/" + id + "/"))
         .map(_ -> PartOutcome.gone());
   }
 
@@ -163,36 +156,34 @@ final class DnsNameDriver extends DescribedDriver {
             "Reading the DNS name of " + attempt.owner().name(),
             "dnsresources/" + id + "/",
             Form.NONE)
-        .invoke(
-            found -> {
-              if (!owners(found).contains(attempt.owner().mark())) {
-                throw MaasFailures.exception(
-                    Category.NOT_FOUND,
-                    "",
-                    ("The DNS name %s no longer has its ownership TXT record %s: add the record again in"
-                            + " MAAS, or delete the DNS name")
-                        .formatted(found.path("fqdn").asText(), MARK + attempt.owner().mark()));
-              }
-            });
+        .invoke(found -> {
+          if (!owners(found).contains(attempt.owner().mark())) {
+            throw MaasFailures.exception(
+                Category.NOT_FOUND,
+                "",
+                ("The DNS name %s no longer has its ownership TXT record %s: add the record again in"
+                        + " MAAS, or delete the DNS name")
+                    .formatted(found.path("fqdn").asText(), MARK + attempt.owner().mark()));
+          }
+        });
   }
 
   @Override
   protected Uni<Map<String, Sighting>> describe(Account account, List<String> ids) {
     return maas.get(account, "Listing DNS names", "dnsresources/", Form.NONE)
-        .map(
-            answer -> {
-              Map<String, Sighting> found = new HashMap<>();
-              Set<String> wanted = Set.copyOf(ids);
-              for (JsonNode name : answer) {
-                String id = name.path("id").asText();
-                if (wanted.contains(id)) {
-                  Map<String, String> attributes = new HashMap<>(attributes(name));
-                  attributes.put(OWNER, String.join(" ", owners(name)));
-                  found.put(id, Sighting.of(id, Presence.READY, attributes));
-                }
-              }
-              return found;
-            });
+        .map(answer -> {
+          Map<String, Sighting> found = new HashMap<>();
+          Set<String> wanted = Set.copyOf(ids);
+          for (JsonNode name : answer) {
+            String id = name.path("id").asText();
+            if (wanted.contains(id)) {
+              Map<String, String> attributes = new HashMap<>(attributes(name));
+              attributes.put(OWNER, String.join(" ", owners(name)));
+              found.put(id, Sighting.of(id, Presence.READY, attributes));
+            }
+          }
+          return found;
+        });
   }
 
   @Override

@@ -44,11 +44,10 @@ final class HostOwnership {
 
   private Uni<Boolean> isHeld(Account account, HostView host) {
     return hasOurUser(account, host)
-        .flatMap(
-            ours ->
-                ours || host.user().isEmpty() || host.mark().isEmpty()
-                    ? Uni.createFrom().item(ours)
-                    : hasAgentName(account, host, host.mark()));
+        .flatMap(ours ->
+            ours || host.user().isEmpty() || host.mark().isEmpty()
+                ? Uni.createFrom().item(ours)
+                : hasAgentName(account, host, host.mark()));
   }
 
   /** The machine's current state, if it still belongs to the owner. */
@@ -56,19 +55,16 @@ final class HostOwnership {
     return machines
         .listAllocated(attempt)
         .map(all -> all.stream().filter(host -> host.id().equals(id)).findFirst())
-        .flatMap(
-            listed ->
-                listed.isPresent()
-                    ? Uni.createFrom().item(listed)
-                    : proveWithoutAgentName(attempt, id));
+        .flatMap(listed ->
+            listed.isPresent()
+                ? Uni.createFrom().item(listed)
+                : proveWithoutAgentName(attempt, id));
   }
 
   Uni<Optional<HostView>> proveWithoutAgentName(PartTry attempt, String id) {
     return LimitedCalls.absentIfUnknown(machines.read(attempt.account(), id))
-        .flatMap(
-            host ->
-                isMarkedFor(attempt, host)
-                    .map(ours -> ours ? Optional.of(host) : Optional.empty()));
+        .flatMap(host ->
+            isMarkedFor(attempt, host).map(ours -> ours ? Optional.of(host) : Optional.empty()));
   }
 
   private Uni<Boolean> isMarkedFor(PartTry attempt, HostView host) {
@@ -77,11 +73,10 @@ final class HostOwnership {
     }
     // Another MaasMachine may have allocated it, and not yet replaced the owner data.
     return hasOurUser(attempt.account(), host)
-        .flatMap(
-            ours ->
-                ours && host.state().equals(HostView.ALLOCATED)
-                    ? hasAgentName(attempt.account(), host, "")
-                    : Uni.createFrom().item(ours));
+        .flatMap(ours ->
+            ours && host.state().equals(HostView.ALLOCATED)
+                ? hasAgentName(attempt.account(), host, "")
+                : Uni.createFrom().item(ours));
   }
 
   private Uni<Boolean> hasAgentName(Account account, HostView host, String name) {

@@ -42,60 +42,56 @@ final class HostRelease {
   Uni<PartOutcome> releaseAll(PartTry attempt, String id) {
     return machines
         .listAllocated(attempt)
-        .flatMap(
-            all -> {
-              if (all.isEmpty()) {
-                return nothingAllocated(attempt, id);
-              }
-              absences.found(attempt.owner().mark());
-              unlisted.found(attempt.owner().mark());
-              Uni<Void> done = giveBack(attempt, all.getFirst());
-              for (HostView further : all.subList(1, all.size())) {
-                done =
-                    done.chain(() -> ownership.prove(attempt, further.id()))
-                        .flatMap(
-                            ours ->
-                                ours.isPresent()
-                                    ? giveBack(attempt, ours.get())
-                                    : Uni.createFrom().voidItem());
-              }
-              return done.replaceWith(PartOutcome.going(id));
-            });
+        .flatMap(all -> {
+          if (all.isEmpty()) {
+            return nothingAllocated(attempt, id);
+          }
+          absences.found(attempt.owner().mark());
+          unlisted.found(attempt.owner().mark());
+          Uni<Void> done = giveBack(attempt, all.getFirst());
+          for (HostView further : all.subList(1, all.size())) {
+            done =
+                done.chain(() -> ownership.prove(attempt, further.id()))
+                    .flatMap(ours ->
+                        ours.isPresent()
+                            ? giveBack(attempt, ours.get())
+                            : Uni.createFrom().voidItem());
+          }
+          return done.replaceWith(PartOutcome.going(id));
+        });
   }
 
   /** The machines that {@link #releaseAll} would release. MAAS may erase their disks. */
   Uni<Collateral> list(PartTry attempt) {
     return machines
         .listAllocated(attempt)
-        .map(
-            all ->
-                Collateral.of(
-                    all.stream()
-                        .map(host -> new CloudResource(PartKinds.MACHINE, host.id(), ""))
-                        .toList(),
-                    List.of()));
+        .map(all ->
+            Collateral.of(
+                all.stream()
+                    .map(host -> new CloudResource(PartKinds.MACHINE, host.id(), ""))
+                    .toList(),
+                List.of()));
   }
 
   private Uni<PartOutcome> nothingAllocated(PartTry attempt, String id) {
     return ownership
         .proveWithoutAgentName(attempt, id)
-        .flatMap(
-            left -> {
-              if (left.isPresent()) {
-                absences.found(attempt.owner().mark());
-                return left.get().leaving()
-                    ? Uni.createFrom().item(PartOutcome.going(id))
-                    : releasedInVain(attempt, left.get());
-              }
-              // An answer from before the allocation looks the same. Believing it would leak the
-              // machine, so MAAS must repeat it for a while.
-              if (!absences.believed(attempt.owner().mark())) {
-                throw lookingAgain(
-                    "MAAS shows machine %s as already released, but that response may be stale"
-                        .formatted(id));
-              }
-              return Uni.createFrom().item(PartOutcome.gone());
-            });
+        .flatMap(left -> {
+          if (left.isPresent()) {
+            absences.found(attempt.owner().mark());
+            return left.get().leaving()
+                ? Uni.createFrom().item(PartOutcome.going(id))
+                : releasedInVain(attempt, left.get());
+          }
+          // An answer from before the allocation looks the same. Believing it would leak the
+          // machine, so MAAS must repeat it for a while.
+          if (!absences.believed(attempt.owner().mark())) {
+            throw lookingAgain(
+                "MAAS shows machine %s as already released, but that response may be stale"
+                    .formatted(id));
+          }
+          return Uni.createFrom().item(PartOutcome.gone());
+        });
   }
 
   /**
@@ -159,11 +155,10 @@ final class HostRelease {
   private Uni<Void> unmark(PartTry attempt, HostView host) {
     return ownership
         .hasOurUser(attempt.account(), host)
-        .flatMap(
-            permitted ->
-                permitted
-                    ? machines.unmark(attempt.account(), host).replaceWithVoid()
-                    : Uni.createFrom().voidItem());
+        .flatMap(permitted ->
+            permitted
+                ? machines.unmark(attempt.account(), host).replaceWithVoid()
+                : Uni.createFrom().voidItem());
   }
 
   Uni<Void> release(PartTry attempt, HostView host) {

@@ -61,11 +61,10 @@ final class HostSightings {
 
   private static Sighting poweredOff(HostView host, Map<String, String> attributes) {
     return host.findPowerOnObstacle()
-        .map(
-            why ->
-                ("Machine %s is powered off, and the provider will not power it on, since %s: delete the"
-                        + " Machine to have it replaced")
-                    .formatted(host.id(), why))
+        .map(why ->
+            ("Machine %s is powered off, and the provider will not power it on, since %s: delete the"
+                    + " Machine to have it replaced")
+                .formatted(host.id(), why))
         .map(message -> failed(host, attributes, message))
         .orElseGet(() -> Sighting.drift(host.id(), attributes, "The machine is powered off"));
   }

@@ -32,23 +32,20 @@ record Image(String system, String series) {
     Optional<Image> namesake =
         all.stream().filter(one -> one.series.equals(series) && !one.equals(this)).findFirst();
     if (all.contains(this)) {
-      return namesake.map(
-          other ->
-              Diagnosis.of(
-                      ("The provider can request an image only by its series (the part of its name after the"
-                              + " slash), so MAAS may deploy %s in place of %s")
-                          .formatted(other, this))
-                  .fix(
-                      "remove one of the two images from MAAS, or upload the image under a unique name"));
+      return namesake.map(other ->
+          Diagnosis.of(
+                  ("The provider can request an image only by its series (the part of its name after the"
+                          + " slash), so MAAS may deploy %s in place of %s")
+                      .formatted(other, this))
+              .fix(
+                  "remove one of the two images from MAAS, or upload the image under a unique name"));
     }
     return namesake
         .or(() -> all.stream().filter(this::isCompletedTo).max(Comparator.comparing(Image::series)))
-        .map(
-            other ->
-                Diagnosis.of(
-                        "MAAS has no image %s and would deploy %s in its place"
-                            .formatted(this, other))
-                    .fixInTemplate("upload the missing image, or specify another image"));
+        .map(other ->
+            Diagnosis.of(
+                    "MAAS has no image %s and would deploy %s in its place".formatted(this, other))
+                .fixInTemplate("upload the missing image, or specify another image"));
   }
 
   /** The length of the prefix that the name shares with a different one. */

@@ -85,23 +85,20 @@ final class ImageCatalog {
   private Uni<FoundImage> find(Account account, Image image, JsonNode all) {
     List<Image> images = Image.parseAll(all);
     return architectures(account, image, all)
-        .map(
-            usable ->
-                new FoundImage(images.contains(image), image.findMixUp(images), usable, List.of()));
+        .map(usable ->
+            new FoundImage(images.contains(image), image.findMixUp(images), usable, List.of()));
   }
 
   /** Like {@link #find}, with some usable images if this one is unavailable. */
   Uni<FoundImage> findOrSuggest(Account account, String name) {
     Image image = Image.parse(name);
     return list(account)
-        .flatMap(
-            all ->
-                find(account, image, all)
-                    .flatMap(
-                        found ->
-                            found.architectures().isEmpty()
-                                ? suggest(account, image, all).map(found::withAlternatives)
-                                : Uni.createFrom().item(found)));
+        .flatMap(all ->
+            find(account, image, all)
+                .flatMap(found ->
+                    found.architectures().isEmpty()
+                        ? suggest(account, image, all).map(found::withAlternatives)
+                        : Uni.createFrom().item(found)));
   }
 
   private Uni<List<String>> suggest(Account account, Image wanted, JsonNode all) {
@@ -166,16 +163,15 @@ final class ImageCatalog {
   private Uni<Boolean> isComplete(Account account, String id) {
     return LimitedCalls.absentIfUnknown(
             maas.get(account, "Reading image " + id, "boot-resources/" + id + "/", Form.NONE))
-        .map(
-            resource -> {
-              if (resource != null
-                  && resource
-                      .path("sets")
-                      .valueStream()
-                      .anyMatch(set -> set.path("complete").asBoolean())) {
-                complete.add(id);
-              }
-              return complete.contains(id);
-            });
+        .map(resource -> {
+          if (resource != null
+              && resource
+                  .path("sets")
+                  .valueStream()
+                  .anyMatch(set -> set.path("complete").asBoolean())) {
+            complete.add(id);
+          }
+          return complete.contains(id);
+        });
   }
 }

@@ -125,10 +125,8 @@ final class MaasFailures {
           "MAAS denied the request. The machine may be locked, or belong to another user");
     }
     return findUnknownName(body)
-        .map(
-            unknown ->
-                Diagnosis.of(unknown)
-                    .fix("Correct the name, or create the missing resource in MAAS"))
+        .map(unknown ->
+            Diagnosis.of(unknown).fix("Correct the name, or create the missing resource in MAAS"))
         .orElseGet(() -> Diagnosis.of(said(body)));
   }
 

@@ -19,12 +19,11 @@ public final class MaasImageSource implements ImageSource {
     String name = query.label();
     return images
         .find(query.account(), name)
-        .map(
-            found ->
-                new Found(
-                    name,
-                    found.architectures().isEmpty()
-                        ? List.of()
-                        : List.of(new CloudImage(name, name, null, true))));
+        .map(found ->
+            new Found(
+                name,
+                found.architectures().isEmpty()
+                    ? List.of()
+                    : List.of(new CloudImage(name, name, null, true))));
   }
 }

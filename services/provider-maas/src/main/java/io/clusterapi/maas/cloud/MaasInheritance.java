@@ -103,14 +103,10 @@ public final class MaasInheritance implements Inheritance {
   private Uni<Void> claimHost(PartTry attempt, String id) {
     return machines
         .read(attempt.account(), id)
-        .call(
-            found ->
-                isClaimable(attempt.account(), found)
-                    .flatMap(
-                        claimable ->
-                            claimable
-                                ? machines.mark(attempt, found)
-                                : Uni.createFrom().item(found)))
+        .call(found ->
+            isClaimable(attempt.account(), found)
+                .flatMap(claimable ->
+                    claimable ? machines.mark(attempt, found) : Uni.createFrom().item(found)))
         .replaceWithVoid();
   }
 
@@ -128,15 +124,14 @@ public final class MaasInheritance implements Inheritance {
             "Reading the DNS name " + fqdn,
             "dnsresources/" + id + "/",
             Form.NONE)
-        .flatMap(
-            found ->
-                DnsNameDriver.owners(found).contains(attempt.owner().mark())
-                    ? Uni.createFrom().voidItem()
-                    : maas.post(
-                            attempt.account(),
-                            "Adding the ownership record to the DNS name " + fqdn,
-                            "dnsresourcerecords/",
-                            DnsNameDriver.mark(fqdn, attempt))
-                        .replaceWithVoid());
+        .flatMap(found ->
+            DnsNameDriver.owners(found).contains(attempt.owner().mark())
+                ? Uni.createFrom().voidItem()
+                : maas.post(
+                        attempt.account(),
+                        "Adding the ownership record to the DNS name " + fqdn,
+                        "dnsresourcerecords/",
+                        DnsNameDriver.mark(fqdn, attempt))
+                    .replaceWithVoid());
   }
 }

@@ -66,29 +66,26 @@ public record MaasReader(MaasClient maas) implements CloudReader {
     return maas.get(account, "Listing ready machines", "machines/", form)
         .map(machines -> new MaasCheck.Listing(machines, Optional.empty()))
         .onFailure(failure -> CloudException.is(failure, Category.NO_CAPACITY))
-        .recoverWithItem(
-            failure ->
-                new MaasCheck.Listing(
-                    MissingNode.getInstance(), MaasFailures.findUnknownName(failure.getMessage())));
+        .recoverWithItem(failure ->
+            new MaasCheck.Listing(
+                MissingNode.getInstance(), MaasFailures.findUnknownName(failure.getMessage())));
   }
 
   /** Releases after 3.7 have no VM hosts, and answer 410. */
   private Uni<JsonNode> vmHosts(Account account) {
     return maas.get(account, "Listing VM hosts", "pods/", Form.NONE)
-        .onFailure(
-            failure ->
-                CloudException.is(failure, Category.NOT_FOUND)
-                    || CloudException.is(failure, Category.UNAUTHORIZED))
+        .onFailure(failure ->
+            CloudException.is(failure, Category.NOT_FOUND)
+                || CloudException.is(failure, Category.UNAUTHORIZED))
         .recoverWithItem(MissingNode.getInstance());
   }
 
   private Uni<List<String>> findNames(Account account, String cluster) {
     return maas.get(account, "Listing DNS names", "dnsresources/", Form.NONE)
-        .map(
-            all ->
-                all.valueStream()
-                    .map(one -> one.path("fqdn").asText())
-                    .filter(name -> name.startsWith(cluster))
-                    .toList());
+        .map(all ->
+            all.valueStream()
+                .map(one -> one.path("fqdn").asText())
+                .filter(name -> name.startsWith(cluster))
+                .toList());
   }
 }

@@ -59,12 +59,10 @@ final class MachineDriver extends DescribedDriver {
     return machines
         .listAllocated(attempt)
         .map(all -> all.stream().map(HostView::id).findFirst())
-        .call(
-            found ->
-                found.isEmpty() && attempt.request().verb() == PartRequest.Verb.ENSURE
-                    ? images.require(
-                        attempt.account(), attempt.parameters(Params.Host.class).image())
-                    : Uni.createFrom().voidItem());
+        .call(found ->
+            found.isEmpty() && attempt.request().verb() == PartRequest.Verb.ENSURE
+                ? images.require(attempt.account(), attempt.parameters(Params.Host.class).image())
+                : Uni.createFrom().voidItem());
   }
 
   @Override
@@ -102,13 +100,12 @@ final class MachineDriver extends DescribedDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     return requireOurs(attempt, id)
-        .flatMap(
-            found ->
-                switch (found.state()) {
-                  case HostView.ALLOCATED -> deploy(attempt, found);
-                  case HostView.DEPLOYED -> keepRunning(attempt, found);
-                  default -> Uni.createFrom().item(PartOutcome.pending(id, found.attributes()));
-                });
+        .flatMap(found ->
+            switch (found.state()) {
+              case HostView.ALLOCATED -> deploy(attempt, found);
+              case HostView.DEPLOYED -> keepRunning(attempt, found);
+              default -> Uni.createFrom().item(PartOutcome.pending(id, found.attributes()));
+            });
   }
 
   private Uni<HostView> requireOurs(PartTry attempt, String id) {
@@ -148,10 +145,9 @@ final class MachineDriver extends DescribedDriver {
   private Uni<HostView> install(PartTry attempt, String id, Params.Host host, byte[] userData) {
     String action = "Deploying %s to machine %s".formatted(host.image(), id);
     return requireOurs(attempt, id)
-        .flatMap(
-            ours ->
-                machines.operate(
-                    attempt.account(), ours, action, "deploy", deployment(host, userData)));
+        .flatMap(ours ->
+            machines.operate(
+                attempt.account(), ours, action, "deploy", deployment(host, userData)));
   }
 
   private static void refuseIgnition(Params.Host host, byte[] data) {
@@ -212,9 +208,8 @@ final class MachineDriver extends DescribedDriver {
   protected Uni<Map<String, Sighting>> describe(Account account, List<String> ids) {
     return machines
         .list(account, Form.all("id", ids))
-        .flatMap(
-            all ->
-                ownership.selectHeld(account, all).map(held -> HostSightings.describe(all, held)));
+        .flatMap(all ->
+            ownership.selectHeld(account, all).map(held -> HostSightings.describe(all, held)));
   }
 
   @Override

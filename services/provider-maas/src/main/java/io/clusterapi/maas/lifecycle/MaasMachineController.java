@@ -116,12 +116,11 @@ public final class MaasMachineController
     String wanted = request.failureDomain();
     return Optional.ofNullable(spec.failureDomain)
         .filter(zone -> !zone.isEmpty() && !wanted.isEmpty() && !zone.equals(wanted))
-        .map(
-            zone ->
-                ("spec.failureDomain is %s, but Machine %s specifies the zone %s, which takes precedence."
-                        + " Omit spec.failureDomain in a new template, or give the Machines the same failure"
-                        + " domain as the template")
-                    .formatted(zone, request.machine(), wanted));
+        .map(zone ->
+            ("spec.failureDomain is %s, but Machine %s specifies the zone %s, which takes precedence."
+                    + " Omit spec.failureDomain in a new template, or give the Machines the same failure"
+                    + " domain as the template")
+                .formatted(zone, request.machine(), wanted));
   }
 
   private static void observations(MaasMachine object, PartState host) {

@@ -19,12 +19,8 @@ public final class MaasMachineTemplateController
     return Optional.ofNullable(template.getSpec())
         .map(spec -> spec.template)
         .map(resource -> resource.spec)
-        .filter(
-            spec ->
-                spec.minCPU != null
-                    && spec.minCPU > 0
-                    && spec.minMemory != null
-                    && spec.minMemory > 0)
+        .filter(spec ->
+            spec.minCPU != null && spec.minCPU > 0 && spec.minMemory != null && spec.minMemory > 0)
         .map(spec -> new Capacity(spec.minCPU, spec.minMemory));
   }
 

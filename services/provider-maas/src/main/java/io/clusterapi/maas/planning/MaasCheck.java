@@ -200,10 +200,9 @@ public final class MaasCheck implements CheckRules {
     return machine
         .path("blockdevice_set")
         .valueStream()
-        .filter(
-            disk ->
-                Stream.concat(Stream.of(disk), disk.path("partitions").valueStream())
-                    .anyMatch(part -> part.at("/filesystem/mount_point").asText().equals("/")))
+        .filter(disk ->
+            Stream.concat(Stream.of(disk), disk.path("partitions").valueStream())
+                .anyMatch(part -> part.at("/filesystem/mount_point").asText().equals("/")))
         .mapToLong(disk -> disk.path("size").asLong())
         .max()
         .orElse(0);

@@ -22,6 +22,7 @@ class EventsDriverTest {
             """
             The deployment failed. Last lines:
               Node installation failure: 'curtin' configuring disk: sda
-              Marking node failed: Installation failed""");
+              Marking node failed: Installation failed\
+            """);
   }
 }

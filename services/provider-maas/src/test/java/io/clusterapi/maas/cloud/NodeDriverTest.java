@@ -21,12 +21,11 @@ import org.junit.jupiter.api.Test;
 class NodeDriverTest {
   private final List<String> looked = new ArrayList<>();
   private final NodeDriver driver =
-      new NodeDriver(
-          (_, _, names, providerId) -> {
-            looked.addAll(names);
-            looked.add(providerId);
-            return Uni.createFrom().voidItem();
-          });
+      new NodeDriver((_, _, names, providerId) -> {
+        looked.addAll(names);
+        looked.add(providerId);
+        return Uni.createFrom().voidItem();
+      });
 
   @Test
   void aNodeIsFoundInLowerCaseWithAndWithoutTheDomain() {

@@ -195,7 +195,8 @@ class RecordedAnswersTest {
     await(
         new DnsNameDriver(client)
             .configure(
-                attempt(DnsNameDriver.owners(name.json()).getFirst(), PartRequest.Verb.UPDATE, wanted),
+                attempt(
+                    DnsNameDriver.owners(name.json()).getFirst(), PartRequest.Verb.UPDATE, wanted),
                 "3"));
   }
 

@@ -44,11 +44,10 @@ final class VCenterDriver extends LookedUpDriver {
   public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     return calls
         .about(account)
-        .map(
-            about ->
-                parts.stream()
-                    .map(part -> Sighting.of(part.id(), Presence.READY, attributes(about)))
-                    .toList());
+        .map(about ->
+            parts.stream()
+                .map(part -> Sighting.of(part.id(), Presence.READY, attributes(about)))
+                .toList());
   }
 
   @Override

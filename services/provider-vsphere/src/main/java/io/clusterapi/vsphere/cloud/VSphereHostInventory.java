@@ -42,10 +42,8 @@ public final class VSphereHostInventory implements HostInventory {
     Finder finder = new Finder(calls, clock);
     List<ManagedObject> machines =
         await(finder.find(account, InventoryKind.DATACENTER, "", "*")).stream()
-            .flatMap(
-                center ->
-                    await(finder.find(account, InventoryKind.TEMPLATE, center.path(), "*"))
-                        .stream())
+            .flatMap(center ->
+                await(finder.find(account, InventoryKind.TEMPLATE, center.path(), "*")).stream())
             .map(Finder.Found::object)
             .toList();
     List<Marked> found = new ArrayList<>();

@@ -49,18 +49,16 @@ public final class VSphereInheritance implements Inheritance {
                         ManagedObject.SEARCH,
                         question,
                         uuid)
-                    .flatMap(
-                        answer ->
-                            read(
-                                upstreamObject.account(),
-                                answer.child("returnval").map(XmlNode::reference))))
-            .orElseThrow(
-                () ->
-                    Inheritance.refusal(
-                        ("spec.providerID is %s, but vCenter shows no virtual machine with this"
-                                + " BIOS UUID. Check the credentials in the target management"
-                                + " plane, or delete the Machine")
-                            .formatted(upstreamObject.providerId())));
+                    .flatMap(answer ->
+                        read(
+                            upstreamObject.account(),
+                            answer.child("returnval").map(XmlNode::reference))))
+            .orElseThrow(() ->
+                Inheritance.refusal(
+                    ("spec.providerID is %s, but vCenter shows no virtual machine with this"
+                            + " BIOS UUID. Check the credentials in the target management"
+                            + " plane, or delete the Machine")
+                        .formatted(upstreamObject.providerId())));
     return List.of(
         Named.of(
             PartKinds.KEY_MACHINE,
@@ -79,17 +77,16 @@ public final class VSphereInheritance implements Inheritance {
     spec.close("spec");
     return calls
         .byInstanceUuid(attempt.account(), id)
-        .flatMap(
-            found ->
-                found.isEmpty()
-                    ? Uni.createFrom().voidItem()
-                    : calls.task(
-                        attempt.account(),
-                        VSphereCalls.WRITE,
-                        "ReconfigVM_Task",
-                        found.get(),
-                        spec,
-                        found.get().id()));
+        .flatMap(found ->
+            found.isEmpty()
+                ? Uni.createFrom().voidItem()
+                : calls.task(
+                    attempt.account(),
+                    VSphereCalls.WRITE,
+                    "ReconfigVM_Task",
+                    found.get(),
+                    spec,
+                    found.get().id()));
   }
 
   private Uni<Optional<VirtualMachine>> read(Account account, Optional<ManagedObject> object) {

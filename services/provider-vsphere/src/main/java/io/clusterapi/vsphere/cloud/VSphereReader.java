@@ -71,11 +71,10 @@ public final class VSphereReader implements CloudReader {
     if (query instanceof VSphereCheck.LackingIfShared wanted) {
       return calls
           .user(account)
-          .flatMap(
-              user ->
-                  wanted.addon().is(user)
-                      ? read(account, wanted.lacking())
-                      : Uni.createFrom().item(Optional.empty()));
+          .flatMap(user ->
+              wanted.addon().is(user)
+                  ? read(account, wanted.lacking())
+                  : Uni.createFrom().item(Optional.empty()));
     }
     if (query instanceof VSphereCheck.Lacking wanted) {
       // The question for the object itself reports why it was not found.
@@ -97,15 +96,14 @@ public final class VSphereReader implements CloudReader {
     VSphereCheck.Item item = wanted.object().item();
     return calls
         .lacking(account, object, wanted.privileges())
-        .flatMap(
-            lacking -> {
-              if (!lacking.isEmpty() && item == VSphereCheck.Item.TEMPLATE) {
-                return withoutNeedless(account, object, lacking);
-              }
-              return !lacking.isEmpty() && item == VSphereCheck.Item.FOLDER
-                  ? withoutInherited(account, wanted.object().placement(), lacking)
-                  : Uni.createFrom().item(lacking);
-            });
+        .flatMap(lacking -> {
+          if (!lacking.isEmpty() && item == VSphereCheck.Item.TEMPLATE) {
+            return withoutNeedless(account, object, lacking);
+          }
+          return !lacking.isEmpty() && item == VSphereCheck.Item.FOLDER
+              ? withoutInherited(account, wanted.object().placement(), lacking)
+              : Uni.createFrom().item(lacking);
+        });
   }
 
   /** A source that is marked as a template needs one privilege, any other source the other. */
@@ -126,11 +124,8 @@ public final class VSphereReader implements CloudReader {
             account,
             new VSphereCheck.Resolve(VSphereCheck.Item.RESOURCE_POOL, at.resourcePool(), at, null))
         .flatMap(pool -> calls.lacking(account, pool, lacking))
-        .map(
-            onPool ->
-                lacking.stream()
-                    .filter(one -> one.equals(CREATE) || onPool.contains(one))
-                    .toList());
+        .map(onPool ->
+            lacking.stream().filter(one -> one.equals(CREATE) || onPool.contains(one)).toList());
   }
 
   /** All questions about an object get the same answer. */
@@ -149,14 +144,12 @@ public final class VSphereReader implements CloudReader {
       case TEMPLATE ->
           inventory
               .template(account, center, wanted.source())
-              .onFailure(
-                  failure ->
-                      failure instanceof CloudException cloud
-                          && cloud.failure().category() == Category.NOT_YET
-                          && cloud.failure().code().isEmpty())
-              .recoverWithUni(
-                  failure ->
-                      failWithTemplates(account, center, wanted.name(), (CloudException) failure))
+              .onFailure(failure ->
+                  failure instanceof CloudException cloud
+                      && cloud.failure().category() == Category.NOT_YET
+                      && cloud.failure().code().isEmpty())
+              .recoverWithUni(failure ->
+                  failWithTemplates(account, center, wanted.name(), (CloudException) failure))
               .invoke(template -> Inventory.snapshot(template, wanted.source()))
               .map(Properties::object);
       case VCENTER -> Uni.createFrom().item(Finder.ROOT);
@@ -179,14 +172,12 @@ public final class VSphereReader implements CloudReader {
   private Uni<Properties> failWithTemplates(
       Account account, String center, String name, CloudException missing) {
     return OptionalRead.orElse(inventory.similarTemplates(account, center, name), List.<String>of())
-        .map(
-            names ->
-                missing
-                    .failure()
-                    .diagnosis()
-                    .suggest(
-                        Alternatives.describe(
-                            ". The datacenter has the templates ", names.stream())))
+        .map(names ->
+            missing
+                .failure()
+                .diagnosis()
+                .suggest(
+                    Alternatives.describe(". The datacenter has the templates ", names.stream())))
         .flatMap(
             diagnosis -> Uni.createFrom().failure(CloudException.of(Category.NOT_YET, diagnosis)));
   }

@@ -83,11 +83,10 @@ public final class DomainOwnership implements ClusterPlanner {
   private static boolean wants(
       OwnerReference owner, VSphereFailureDomain domain, List<VSphereDeploymentZone> zones) {
     return zones.stream()
-        .anyMatch(
-            zone ->
-                zone.getMetadata().getUid().equals(owner.getUid())
-                    && zone.getSpec() != null
-                    && domain.getMetadata().getName().equals(zone.getSpec().failureDomain));
+        .anyMatch(zone ->
+            zone.getMetadata().getUid().equals(owner.getUid())
+                && zone.getSpec() != null
+                && domain.getMetadata().getName().equals(zone.getSpec().failureDomain));
   }
 
   private static boolean exists(OwnerReference owner, List<VSphereDeploymentZone> zones) {

@@ -65,11 +65,10 @@ public final class IdentityKeeping implements ClusterPlanner {
     Optional<PartState> vcenter =
         snapshot.memory(cluster, Parts.class).orElse(Parts.NONE).part(PartKinds.KEY_VCENTER);
     Optional<String> refusal =
-        vcenter.flatMap(
-            part ->
-                REFUSED.equals(part.reason())
-                    ? Optional.of(part.message())
-                    : RefusedCredentials.find(part));
+        vcenter.flatMap(part ->
+            REFUSED.equals(part.reason())
+                ? Optional.of(part.message())
+                : RefusedCredentials.find(part));
     boolean accepted = refusal.isEmpty() && vcenter.map(PartState::ready).orElse(false);
     if (!accepted && refusal.isEmpty()) {
       return; // If vCenter does not answer, that tells nothing about the Secret.

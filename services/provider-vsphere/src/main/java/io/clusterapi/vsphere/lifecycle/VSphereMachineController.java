@@ -148,10 +148,8 @@ public final class VSphereMachineController
       VSphereMachine object, HostContext<VSphereCluster> context, Account account) {
     VSphereMachineSpec spec = new MachineParts(object, context, Parts.NONE).placed();
     return Optional.ofNullable(spec.template)
-        .map(
-            name ->
-                ImageQuery.of(
-                    account, false, name, spec.datacenter == null ? "" : spec.datacenter));
+        .map(name ->
+            ImageQuery.of(account, false, name, spec.datacenter == null ? "" : spec.datacenter));
   }
 
   @Override

@@ -61,11 +61,10 @@ public final class ZoneKeeping implements ClusterPlanner {
 
   private static boolean uses(VSphereDeploymentZone zone, ClusterSnapshot snapshot) {
     return snapshot.all(VSphereMachine.class).stream()
-        .anyMatch(
-            machine ->
-                HostRequest.of(machine, snapshot)
-                    .map(request -> zone.getMetadata().getName().equals(request.failureDomain()))
-                    .orElse(false));
+        .anyMatch(machine ->
+            HostRequest.of(machine, snapshot)
+                .map(request -> zone.getMetadata().getName().equals(request.failureDomain()))
+                .orElse(false));
   }
 
   private static Optional<ChosenZones> chosen(

@@ -185,13 +185,9 @@ public final class MachineParts {
         spec.pciDevices == null || spec.pciDevices.isEmpty()
             ? null
             : spec.pciDevices.stream()
-                .map(
-                    device ->
-                        new Params.PciDevice(
-                            device.vGPUProfile,
-                            device.vendorId,
-                            device.deviceId,
-                            device.customLabel))
+                .map(device ->
+                    new Params.PciDevice(
+                        device.vGPUProfile, device.vendorId, device.deviceId, device.customLabel))
                 .toList());
   }
 
@@ -221,12 +217,11 @@ public final class MachineParts {
     Map<String, Object> given =
         Mapper.json().convertValue(overrides, new TypeReference<Map<String, Object>>() {});
     Map<String, Object> named = new TreeMap<>();
-    given.forEach(
-        (name, value) -> {
-          if (value != null) {
-            named.put(netplan(name), value);
-          }
-        });
+    given.forEach((name, value) -> {
+      if (value != null) {
+        named.put(netplan(name), value);
+      }
+    });
     return named;
   }
 

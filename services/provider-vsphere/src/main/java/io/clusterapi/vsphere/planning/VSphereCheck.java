@@ -103,15 +103,14 @@ public final class VSphereCheck implements CheckRules {
     return Optional.of(spec)
         .filter(part -> part.kind().equals(PartKinds.ZONE))
         .map(part -> Sketch.read(part, Params.Zone.class).name())
-        .map(
-            zone ->
-                new Lookup(
-                    new Question(
-                        Subjects.ZONE,
-                        new FieldRef("VSphereDeploymentZone", zone, "spec"),
-                        "Correct the zone or its failure domain"),
-                    "the zone " + zone,
-                    false));
+        .map(zone ->
+            new Lookup(
+                new Question(
+                    Subjects.ZONE,
+                    new FieldRef("VSphereDeploymentZone", zone, "spec"),
+                    "Correct the zone or its failure domain"),
+                "the zone " + zone,
+                false));
   }
 
   @Override
@@ -122,12 +121,11 @@ public final class VSphereCheck implements CheckRules {
   @Override
   public List<String> controlPlaneDomains(Sketch cluster, ClusterSnapshot snapshot) {
     return allowedDomains(cluster).orElseThrow().stream()
-        .filter(
-            name ->
-                snapshot
-                    .clusterScoped(VSphereDeploymentZone.class, name)
-                    .filter(zone -> !Boolean.FALSE.equals(zone.getSpec().controlPlane))
-                    .isPresent())
+        .filter(name ->
+            snapshot
+                .clusterScoped(VSphereDeploymentZone.class, name)
+                .filter(zone -> !Boolean.FALSE.equals(zone.getSpec().controlPlane))
+                .isPresent())
         .toList();
   }
 
@@ -145,15 +143,12 @@ public final class VSphereCheck implements CheckRules {
       Site site = sketch.site();
       for (Params.Machine machine : sketch.all(PartKinds.MACHINE, Params.Machine.class).toList()) {
         objects(site, machine)
-            .forEach(
-                (field, object) -> {
-                  Question question =
-                      new Question(object.item().subject, field, "Correct the name");
-                  probes.add(
-                      Probe.answered(
-                          question, site.account(), object, "Found " + object.describe()));
-                  privileges(site, field, object, privileges).ifPresent(probes::add);
-                });
+            .forEach((field, object) -> {
+              Question question = new Question(object.item().subject, field, "Correct the name");
+              probes.add(
+                  Probe.answered(question, site.account(), object, "Found " + object.describe()));
+              privileges(site, field, object, privileges).ifPresent(probes::add);
+            });
         groups(cluster, site, machine.placement()).ifPresent(probes::add);
         String policy = machine.placement().storagePolicy();
         if (policy != null) {
@@ -179,11 +174,10 @@ public final class VSphereCheck implements CheckRules {
       for (Sketch sketch : machines) {
         sketch
             .all(PartKinds.MACHINE, Params.Machine.class)
-            .flatMap(
-                machine ->
-                    Stream.concat(
-                        objects(sketch.site(), machine).values().stream(),
-                        Stream.of(new Resolve(Item.VCENTER, "", machine.placement(), null))))
+            .flatMap(machine ->
+                Stream.concat(
+                    objects(sketch.site(), machine).values().stream(),
+                    Stream.of(new Resolve(Item.VCENTER, "", machine.placement(), null))))
             .filter(asked::add)
             .map(
                 object -> new Lacking(object, object.item().select(ProviderPolicy.actions(needed))))
@@ -243,9 +237,8 @@ public final class VSphereCheck implements CheckRules {
         .filter(zone -> zone.hosts() != null && zone.hosts().vmGroup().equals(at.vmGroup()))
         .filter(zone -> Objects.equals(zone.computeCluster(), at.computeCluster()))
         .findFirst()
-        .map(
-            zone ->
-                new FieldRef("VSphereFailureDomain", zone.failureDomain(), "spec.topology.hosts"))
+        .map(zone ->
+            new FieldRef("VSphereFailureDomain", zone.failureDomain(), "spec.topology.hosts"))
         .flatMap(field -> privileges(site, field, object, Set.of("Host.Inventory.EditCluster")));
   }
 

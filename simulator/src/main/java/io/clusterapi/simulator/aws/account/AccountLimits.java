@@ -76,15 +76,14 @@ public record AccountLimits(Quotas quotas, Faults faults) {
     }
     List<ObjectNode> results =
         call.parameters().list("ActionNames.member").stream()
-            .map(
-                action ->
-                    object(
-                        "EvalActionName",
-                        action,
-                        "EvalResourceName",
-                        resource,
-                        "EvalDecision",
-                        allows(principal, action, resource) ? "allowed" : "implicitDeny"))
+            .map(action ->
+                object(
+                    "EvalActionName",
+                    action,
+                    "EvalResourceName",
+                    resource,
+                    "EvalDecision",
+                    allows(principal, action, resource) ? "allowed" : "implicitDeny"))
             .toList();
     return object("EvaluationResults", arrayOf(results), "IsTruncated", false);
   }

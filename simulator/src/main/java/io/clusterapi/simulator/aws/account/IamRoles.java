@@ -118,10 +118,8 @@ public final class IamRoles {
     }
     call.transaction()
         .put(
-            role.withHidden(
-                hidden ->
-                    Documents.removeWhere(
-                        Documents.list(hidden, "policies"), "PolicyArn", policy)));
+            role.withHidden(hidden ->
+                Documents.removeWhere(Documents.list(hidden, "policies"), "PolicyArn", policy)));
     return object();
   }
 

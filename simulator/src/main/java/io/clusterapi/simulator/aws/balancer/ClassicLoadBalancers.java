@@ -141,12 +141,11 @@ public final class ClassicLoadBalancers {
         Records.create(call, ResourceType.CLASSIC_LOAD_BALANCER, name, name, shown, tags, "");
     call.transaction()
         .put(
-            made.withHidden(
-                hidden -> {
-                  hidden.put("name", name).put("request", request);
-                  hidden.set("tags", Tags.set(tags));
-                  hidden.set("attributes", ClassicSettings.defaultAttributes());
-                }));
+            made.withHidden(hidden -> {
+              hidden.put("name", name).put("request", request);
+              hidden.set("tags", Tags.set(tags));
+              hidden.set("attributes", ClassicSettings.defaultAttributes());
+            }));
     return object("DNSName", shown.path("DNSName").asText());
   }
 
@@ -168,21 +167,18 @@ public final class ClassicLoadBalancers {
     }
     Set<String> zones = new HashSet<>();
     return ids.stream()
-        .map(
-            id -> {
-              Resource subnet =
-                  call.heardOf(ResourceType.SUBNET, id)
-                      .orElseThrow(
-                          () ->
-                              new AwsError(
-                                  "SubnetNotFound", "The subnet ID '" + id + "' does not exist"));
-              if (!zones.add(subnet.text("availabilityZone"))) {
-                throw new AwsError(
-                    "InvalidConfigurationRequest",
-                    "ELB cannot be attached to multiple subnets in the same AZ.");
-              }
-              return subnet;
-            })
+        .map(id -> {
+          Resource subnet =
+              call.heardOf(ResourceType.SUBNET, id)
+                  .orElseThrow(() ->
+                      new AwsError("SubnetNotFound", "The subnet ID '" + id + "' does not exist"));
+          if (!zones.add(subnet.text("availabilityZone"))) {
+            throw new AwsError(
+                "InvalidConfigurationRequest",
+                "ELB cannot be attached to multiple subnets in the same AZ.");
+          }
+          return subnet;
+        })
         .toList();
   }
 
@@ -380,11 +376,10 @@ public final class ClassicLoadBalancers {
     String name = call.parameters().require("LoadBalancerName");
     // Deleting what is gone succeeds.
     call.find(ResourceType.CLASSIC_LOAD_BALANCER, name)
-        .ifPresent(
-            balancer -> {
-              interfaces(call, balancer).forEach(one -> NetworkInterfaces.remove(call, one));
-              Records.delete(call, ResourceType.CLASSIC_LOAD_BALANCER, balancer);
-            });
+        .ifPresent(balancer -> {
+          interfaces(call, balancer).forEach(one -> NetworkInterfaces.remove(call, one));
+          Records.delete(call, ResourceType.CLASSIC_LOAD_BALANCER, balancer);
+        });
     return object();
   }
 }

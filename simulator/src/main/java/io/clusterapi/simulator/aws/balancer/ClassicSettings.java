@@ -122,10 +122,8 @@ final class ClassicSettings {
     ObjectNode attributes = balancer.hidden().path("attributes").deepCopy();
     wanted
         .find("CrossZoneLoadBalancing.Enabled")
-        .ifPresent(
-            on ->
-                attributes.set(
-                    "CrossZoneLoadBalancing", object("Enabled", Boolean.parseBoolean(on))));
+        .ifPresent(on ->
+            attributes.set("CrossZoneLoadBalancing", object("Enabled", Boolean.parseBoolean(on))));
     wanted
         .number("ConnectionSettings.IdleTimeout")
         .ifPresent(seconds -> attributes.set("ConnectionSettings", object("IdleTimeout", seconds)));

@@ -117,11 +117,10 @@ public final class Listeners {
     String group =
         action
             .find("TargetGroupArn")
-            .or(
-                () ->
-                    action.group("ForwardConfig").groups("TargetGroups").stream()
-                        .findFirst()
-                        .map(one -> one.require("TargetGroupArn")))
+            .or(() ->
+                action.group("ForwardConfig").groups("TargetGroups").stream()
+                    .findFirst()
+                    .map(one -> one.require("TargetGroupArn")))
             .orElseThrow(() -> AwsError.missing("TargetGroupArn"));
     Resource target = call.require(ResourceType.TARGET_GROUP, group);
     if (!target.text("VpcId").equals(balancer.text("VpcId"))) {
@@ -205,12 +204,9 @@ public final class Listeners {
     boolean used = ofBalancer(call, balancer).stream().anyMatch(one -> target(one).equals(group));
     if (!used) {
       call.find(ResourceType.TARGET_GROUP, group)
-          .ifPresent(
-              one ->
-                  call.transaction()
-                      .put(
-                          one.with(
-                              shown -> Documents.list(shown, "LoadBalancerArns").removeAll())));
+          .ifPresent(one ->
+              call.transaction()
+                  .put(one.with(shown -> Documents.list(shown, "LoadBalancerArns").removeAll())));
     }
   }
 }

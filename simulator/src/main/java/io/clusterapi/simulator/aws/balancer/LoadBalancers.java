@@ -110,7 +110,8 @@ public final class LoadBalancers {
         && subnets.stream().anyMatch(subnet -> Ipv6Blocks.of(subnet).isEmpty())) {
       throw AwsError.validation("You must specify subnets with an associated IPv6 CIDR block.");
     }
-    List<Resource> groups = groups(call, subnets.getFirst(), parameters.list("SecurityGroups"), type);
+    List<Resource> groups =
+        groups(call, subnets.getFirst(), parameters.list("SecurityGroups"), type);
     Map<String, String> tags = Tags.read(parameters.groups("Tags"), "ValidationError");
     String hash = Ids.hex(16);
     String prefix = type.equals("network") ? "net" : "app";
@@ -151,13 +152,12 @@ public final class LoadBalancers {
         Records.create(call, ResourceType.LOAD_BALANCER, arn, name, shown, tags, "");
     call.transaction()
         .put(
-            balancer.withHidden(
-                hidden -> {
-                  hidden.put("name", name).put("request", request).put("interfaces", interfaces);
-                  hidden.put("grouped", !groups.isEmpty());
-                  hidden.set("tags", Tags.set(tags));
-                  hidden.set("attributes", Attributes.ofLoadBalancer(type));
-                }));
+            balancer.withHidden(hidden -> {
+              hidden.put("name", name).put("request", request).put("interfaces", interfaces);
+              hidden.put("grouped", !groups.isEmpty());
+              hidden.set("tags", Tags.set(tags));
+              hidden.set("attributes", Attributes.ofLoadBalancer(type));
+            }));
     later.after(call, settings.loadBalancerDelay(), c -> activate(c, balancer.key()));
     return answer(List.of(shown));
   }
@@ -175,11 +175,10 @@ public final class LoadBalancers {
     if (scheme.equals("internet-facing")) {
       call.transaction()
           .put(
-              made.with(
-                  shown ->
-                      shown.set(
-                          "association",
-                          Addresses.association(call, Addresses.nextPublic(call), "amazon-elb"))));
+              made.with(shown ->
+                  shown.set(
+                      "association",
+                      Addresses.association(call, Addresses.nextPublic(call), "amazon-elb"))));
     }
   }
 
@@ -211,9 +210,8 @@ public final class LoadBalancers {
     for (String id : ids) {
       Resource subnet =
           call.heardOf(ResourceType.SUBNET, id)
-              .orElseThrow(
-                  () ->
-                      new AwsError("SubnetNotFound", "The subnet ID '" + id + "' does not exist"));
+              .orElseThrow(() ->
+                  new AwsError("SubnetNotFound", "The subnet ID '" + id + "' does not exist"));
       subnets.add(subnet);
       if (!zones.add(subnet.text("availabilityZone"))) {
         throw new AwsError(
@@ -257,10 +255,9 @@ public final class LoadBalancers {
   private void activate(Call call, ResourceKey key) {
     call.view()
         .find(key)
-        .ifPresent(
-            balancer ->
-                call.transaction()
-                    .put(balancer.with(shown -> shown.set("State", object("Code", "active")))));
+        .ifPresent(balancer ->
+            call.transaction()
+                .put(balancer.with(shown -> shown.set("State", object("Code", "active")))));
   }
 
   private ObjectNode describe(Call call) {
@@ -295,10 +292,9 @@ public final class LoadBalancers {
     Resource balancer = found.get();
     boolean keep =
         Documents.items(balancer.hidden().path("attributes"))
-            .anyMatch(
-                one ->
-                    one.path("Key").asText().equals("deletion_protection.enabled")
-                        && one.path("Value").asText().equals("true"));
+            .anyMatch(one ->
+                one.path("Key").asText().equals("deletion_protection.enabled")
+                    && one.path("Value").asText().equals("true"));
     if (keep) {
       throw new AwsError(
           "OperationNotPermitted",

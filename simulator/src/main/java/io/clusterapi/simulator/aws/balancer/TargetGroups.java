@@ -110,13 +110,12 @@ public final class TargetGroups {
     Resource group = Records.create(call, ResourceType.TARGET_GROUP, arn, name, shown, tags, "");
     call.transaction()
         .put(
-            group.withHidden(
-                hidden -> {
-                  hidden.put("name", name).put("request", request);
-                  hidden.set("tags", Tags.set(tags));
-                  hidden.set("attributes", Attributes.ofTargetGroup());
-                  hidden.set("targets", array());
-                }));
+            group.withHidden(hidden -> {
+              hidden.put("name", name).put("request", request);
+              hidden.set("tags", Tags.set(tags));
+              hidden.set("attributes", Attributes.ofTargetGroup());
+              hidden.set("targets", array());
+            }));
     return object("TargetGroups", array(shown));
   }
 

@@ -61,15 +61,14 @@ public final class Targets {
     }
     call.transaction()
         .put(
-            group.withHidden(
-                hidden -> {
-                  ArrayNode targets = Documents.list(hidden, "targets");
-                  for (ObjectNode target : wanted) {
-                    if (Documents.items(targets).noneMatch(target::equals)) {
-                      targets.add(target);
-                    }
-                  }
-                }));
+            group.withHidden(hidden -> {
+              ArrayNode targets = Documents.list(hidden, "targets");
+              for (ObjectNode target : wanted) {
+                if (Documents.items(targets).noneMatch(target::equals)) {
+                  targets.add(target);
+                }
+              }
+            }));
     return object();
   }
 

@@ -36,14 +36,13 @@ public record Cidr(long base, int length) {
   /** The block, or AWS's refusal of the parameter. */
   public static Cidr require(String text, String parameter) {
     return parse(text)
-        .orElseThrow(
-            () ->
-                AwsError.invalid(
-                    "Value ("
-                        + text
-                        + ") for parameter "
-                        + parameter
-                        + " is invalid. This is not a valid CIDR block."));
+        .orElseThrow(() ->
+            AwsError.invalid(
+                "Value ("
+                    + text
+                    + ") for parameter "
+                    + parameter
+                    + " is invalid. This is not a valid CIDR block."));
   }
 
   public long size() {

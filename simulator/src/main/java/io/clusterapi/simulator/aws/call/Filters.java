@@ -78,13 +78,10 @@ public final class Filters {
           exact.stream().filter(WildcardPattern::isOne).map(WildcardPattern::new).toList();
       checkKnown(name);
       left =
-          left.filter(
-              item ->
-                  values(document.apply(item), name)
-                      .anyMatch(
-                          found ->
-                              exact.contains(found)
-                                  || values.stream().anyMatch(v -> v.matches(found))));
+          left.filter(item ->
+              values(document.apply(item), name)
+                  .anyMatch(found ->
+                      exact.contains(found) || values.stream().anyMatch(v -> v.matches(found))));
     }
     return left.toList();
   }

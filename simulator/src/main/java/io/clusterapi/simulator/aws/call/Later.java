@@ -29,17 +29,16 @@ public final class Later {
   public void after(
       Call call, Duration delay, Consumer<Call> act, BiConsumer<Call, AwsError> refused) {
     call.transaction()
-        .afterCommit(
-            () ->
-                scheduler.after(
-                    delay,
-                    () -> {
-                      try {
-                        run(call.scope(), act);
-                      } catch (AwsError e) {
-                        run(call.scope(), next -> refused.accept(next, e));
-                      }
-                    }));
+        .afterCommit(() ->
+            scheduler.after(
+                delay,
+                () -> {
+                  try {
+                    run(call.scope(), act);
+                  } catch (AwsError e) {
+                    run(call.scope(), next -> refused.accept(next, e));
+                  }
+                }));
   }
 
   /** Lets a resource be described for a while, then forgets it. */
@@ -53,10 +52,9 @@ public final class Later {
   }
 
   private void run(Scope scope, Consumer<Call> act) {
-    world.write(
-        transaction -> {
-          act.accept(Call.later(scope, transaction, world.clock().instant()));
-          return null;
-        });
+    world.write(transaction -> {
+      act.accept(Call.later(scope, transaction, world.clock().instant()));
+      return null;
+    });
   }
 }

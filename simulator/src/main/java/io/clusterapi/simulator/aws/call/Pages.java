@@ -35,15 +35,14 @@ public record Pages(List<Resource> resources, Optional<String> next) {
   /** By the {@code MaxResults} and {@code NextToken} of an EC2 call. */
   static Pages ofEc2(Call call, List<Resource> all) {
     Optional<Integer> size = call.parameters().number("MaxResults");
-    size.ifPresent(
-        most -> {
-          if (most < 5) {
-            throw AwsError.invalid(
-                "Value ( "
-                    + most
-                    + " ) for parameter maxResults is invalid. Expecting a value greater than 5.");
-          }
-        });
+    size.ifPresent(most -> {
+      if (most < 5) {
+        throw AwsError.invalid(
+            "Value ( "
+                + most
+                + " ) for parameter maxResults is invalid. Expecting a value greater than 5.");
+      }
+    });
     return of(all, size.map(most -> Math.min(most, MOST)), call.parameters().find("NextToken"));
   }
 

@@ -83,15 +83,14 @@ public final class Parameters {
 
   public Optional<Integer> number(String name) {
     return find(name)
-        .map(
-            value -> {
-              try {
-                return Integer.valueOf(value);
-              } catch (NumberFormatException _) {
-                throw AwsError.invalid(
-                    "Value (" + value + ") for parameter " + name + " is not an integer");
-              }
-            });
+        .map(value -> {
+          try {
+            return Integer.valueOf(value);
+          } catch (NumberFormatException _) {
+            throw AwsError.invalid(
+                "Value (" + value + ") for parameter " + name + " is not an integer");
+          }
+        });
   }
 
   /** The parameters below a name, with that name taken off. */

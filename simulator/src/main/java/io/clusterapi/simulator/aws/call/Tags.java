@@ -40,24 +40,23 @@ public final class Tags {
   }
 
   public static void check(Map<String, String> tags, String code) {
-    tags.forEach(
-        (key, value) -> {
-          if (key.startsWith("aws:")) {
-            throw new AwsError(code, "Tag keys starting with 'aws:' are reserved for internal use");
-          }
-          if (key.isEmpty() || key.length() > LONGEST_KEY) {
-            throw new AwsError(
-                code, "Tag key must be 1 to 128 characters, found " + key.length() + ": " + key);
-          }
-          if (value.length() > LONGEST_VALUE) {
-            throw new AwsError(
-                code,
-                "Tag value exceeds the maximum length of 256 characters, found "
-                    + value.length()
-                    + " for key "
-                    + key);
-          }
-        });
+    tags.forEach((key, value) -> {
+      if (key.startsWith("aws:")) {
+        throw new AwsError(code, "Tag keys starting with 'aws:' are reserved for internal use");
+      }
+      if (key.isEmpty() || key.length() > LONGEST_KEY) {
+        throw new AwsError(
+            code, "Tag key must be 1 to 128 characters, found " + key.length() + ": " + key);
+      }
+      if (value.length() > LONGEST_VALUE) {
+        throw new AwsError(
+            code,
+            "Tag value exceeds the maximum length of 256 characters, found "
+                + value.length()
+                + " for key "
+                + key);
+      }
+    });
     if (tags.size() > MOST) {
       throw new AwsError("TagLimitExceeded", "More than 50 tags specified");
     }

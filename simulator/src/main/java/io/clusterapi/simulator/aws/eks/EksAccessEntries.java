@@ -130,9 +130,8 @@ public final class EksAccessEntries {
     return object(
         "accessEntry",
         EksClusters.findRepeated(call, ResourceType.EKS_ACCESS_ENTRY, id(call))
-            .orElseGet(
-                () ->
-                    EksClusters.createTagged(call, ResourceType.EKS_ACCESS_ENTRY, id(call), shown))
+            .orElseGet(() ->
+                EksClusters.createTagged(call, ResourceType.EKS_ACCESS_ENTRY, id(call), shown))
             .shown());
   }
 
@@ -166,14 +165,13 @@ public final class EksAccessEntries {
     call.transaction()
         .put(
             require(call)
-                .withHidden(
-                    hidden -> {
-                      Documents.removeWhere(
-                          Documents.list(hidden, "policies"),
-                          "policyArn",
-                          call.json().path("policyArn").asText());
-                      add.accept(Documents.list(hidden, "policies"));
-                    }));
+                .withHidden(hidden -> {
+                  Documents.removeWhere(
+                      Documents.list(hidden, "policies"),
+                      "policyArn",
+                      call.json().path("policyArn").asText());
+                  add.accept(Documents.list(hidden, "policies"));
+                }));
     return object();
   }
 }

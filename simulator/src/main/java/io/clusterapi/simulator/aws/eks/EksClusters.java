@@ -116,9 +116,8 @@ public final class EksClusters {
     return call.transaction()
         .put(
             Records.create(call, type, id, id, shown, tags, token)
-                .withHidden(
-                    hidden ->
-                        hidden.put("name", id).put("token", token).set("tags", Tags.set(tags))));
+                .withHidden(hidden ->
+                    hidden.put("name", id).put("token", token).set("tags", Tags.set(tags))));
   }
 
   /**
@@ -184,10 +183,7 @@ public final class EksClusters {
 
   private Resource createNew(Call call, String name) {
     JsonNode request = call.json();
-    String version =
-        request
-            .path("version")
-            .asText(Inventory.EKS_VERSIONS.getLast());
+    String version = request.path("version").asText(Inventory.EKS_VERSIONS.getLast());
     if (!Inventory.EKS_VERSIONS.contains(version)) {
       throw EksProtocol.invalid("unsupported Kubernetes version " + version);
     }
@@ -217,16 +213,10 @@ public final class EksClusters {
     List<String> interfaces =
         subnets.stream()
             .limit(2)
-            .map(
-                subnet ->
-                    NetworkInterfaces.createPart(
-                            call,
-                            subnet,
-                            "Amazon EKS " + name,
-                            "interface",
-                            groups,
-                            Optional.empty())
-                        .id())
+            .map(subnet ->
+                NetworkInterfaces.createPart(
+                        call, subnet, "Amazon EKS " + name, "interface", groups, Optional.empty())
+                    .id())
             .toList();
     String range =
         ipv6
@@ -347,14 +337,13 @@ public final class EksClusters {
   /** Ends a creation or a deletion. */
   private void finish(Call call, String name) {
     call.find(ResourceType.EKS_CLUSTER, name)
-        .ifPresent(
-            cluster -> {
-              if (cluster.text("status").equals("CREATING")) {
-                activate(call, cluster);
-              } else if (cluster.text("status").equals("DELETING")) {
-                remove(call, cluster);
-              }
-            });
+        .ifPresent(cluster -> {
+          if (cluster.text("status").equals("CREATING")) {
+            activate(call, cluster);
+          } else if (cluster.text("status").equals("DELETING")) {
+            remove(call, cluster);
+          }
+        });
   }
 
   private void activate(Call call, Resource cluster) {
@@ -365,24 +354,21 @@ public final class EksClusters {
             + Ids.hex(32).toUpperCase(Locale.ROOT);
     call.transaction()
         .put(
-            cluster.with(
-                shown ->
-                    shown.setAll(
+            cluster.with(shown ->
+                shown.setAll(
+                    object(
+                        "status",
+                        "ACTIVE",
+                        "endpoint",
+                        "https://" + EksHosting.endpoint(cluster),
+                        "certificateAuthority",
                         object(
-                            "status",
-                            "ACTIVE",
-                            "endpoint",
-                            "https://" + EksHosting.endpoint(cluster),
-                            "certificateAuthority",
-                            object(
-                                "data",
-                                Base64.getEncoder()
-                                    .encodeToString(
-                                        cluster
-                                            .secret("authority")
-                                            .getBytes(StandardCharsets.UTF_8))),
-                            "identity",
-                            object("oidc", object("issuer", issuer))))));
+                            "data",
+                            Base64.getEncoder()
+                                .encodeToString(
+                                    cluster.secret("authority").getBytes(StandardCharsets.UTF_8))),
+                        "identity",
+                        object("oidc", object("issuer", issuer))))));
   }
 
   private ObjectNode delete(Call call) {
@@ -442,14 +428,13 @@ public final class EksClusters {
     String arn = call.json().path("resourceArn").asText();
     Resource resource =
         TAGGED.stream()
-            .flatMap(
-                type ->
-                    call
-                        .mentioning(
-                            type,
-                            arn,
-                            one -> items(one.shown()).anyMatch(value -> value.asText().equals(arn)))
-                        .stream())
+            .flatMap(type ->
+                call
+                    .mentioning(
+                        type,
+                        arn,
+                        one -> items(one.shown()).anyMatch(value -> value.asText().equals(arn)))
+                    .stream())
             .findFirst()
             .orElseThrow(
                 () -> new AwsError(404, "NotFoundException", "Resource not found: " + arn));

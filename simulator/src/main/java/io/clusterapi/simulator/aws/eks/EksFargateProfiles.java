@@ -110,24 +110,20 @@ public final class EksFargateProfiles {
 
   private static void finish(Call call, String id) {
     call.find(TYPE, id)
-        .ifPresent(
-            profile -> {
-              if (profile.text("status").equals("DELETING")) {
-                Records.delete(call, TYPE, profile);
-              } else {
-                call.transaction().put(profile.with(shown -> shown.put("status", "ACTIVE")));
-              }
-            });
+        .ifPresent(profile -> {
+          if (profile.text("status").equals("DELETING")) {
+            Records.delete(call, TYPE, profile);
+          } else {
+            call.transaction().put(profile.with(shown -> shown.put("status", "ACTIVE")));
+          }
+        });
   }
 
   public void resume(World world) {
     world
         .everywhere(Call.CLOUD, TYPE.type())
-        .forEach(
-            profile ->
-                later.resume(
-                    profile.key(),
-                    settings.loadBalancerDelay(),
-                    call -> finish(call, profile.id())));
+        .forEach(profile ->
+            later.resume(
+                profile.key(), settings.loadBalancerDelay(), call -> finish(call, profile.id())));
   }
 }

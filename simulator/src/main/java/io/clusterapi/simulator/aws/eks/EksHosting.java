@@ -76,12 +76,10 @@ public final class EksHosting {
     if (changed.type().startsWith("eks-")) {
       String name = changed.id().replaceFirst("/.*", "");
       // Under the world's lock, so that a later state or the deletion is never overtaken.
-      world.read(
-          view -> {
-            view.find(changed.scope(), ResourceType.EKS_CLUSTER.type(), name)
-                .ifPresent(this::serve);
-            return null;
-          });
+      world.read(view -> {
+        view.find(changed.scope(), ResourceType.EKS_CLUSTER.type(), name).ifPresent(this::serve);
+        return null;
+      });
     }
   }
 
@@ -172,37 +170,31 @@ public final class EksHosting {
 
     @Override
     public Optional<HostedCluster.Identity> identify(String token, JsonNode mappings) {
-      return world.read(
-          view ->
-              readToken(view, token)
-                  .flatMap(caller -> findUser(view, principal(caller), mappings)));
+      return world.read(view ->
+          readToken(view, token).flatMap(caller -> findUser(view, principal(caller), mappings)));
     }
 
     @Override
     public boolean admits(Machine machine, JsonNode mappings) {
       Scope scope = cluster.key().scope();
-      return world.read(
-          view ->
-              view.find(scope, ResourceType.INSTANCE.type(), machine.id())
-                  .filter(
-                      instance ->
-                          Documents.anyWhere(
-                              instance.shown().path("groupSet"),
-                              "groupId",
-                              EksClusters.securityGroup(cluster)))
-                  .map(
-                      instance ->
-                          instance
-                              .shown()
-                              .at("/iamInstanceProfile/arn")
-                              .asText()
-                              .replace(":instance-profile/", ":role/"))
-                  .filter(
-                      role ->
-                          findUser(view, role, mappings)
-                              .filter(user -> user.groups().contains("system:nodes"))
-                              .isPresent())
-                  .isPresent());
+      return world.read(view ->
+          view.find(scope, ResourceType.INSTANCE.type(), machine.id())
+              .filter(instance ->
+                  Documents.anyWhere(
+                      instance.shown().path("groupSet"),
+                      "groupId",
+                      EksClusters.securityGroup(cluster)))
+              .map(instance ->
+                  instance
+                      .shown()
+                      .at("/iamInstanceProfile/arn")
+                      .asText()
+                      .replace(":instance-profile/", ":role/"))
+              .filter(role ->
+                  findUser(view, role, mappings)
+                      .filter(user -> user.groups().contains("system:nodes"))
+                      .isPresent())
+              .isPresent());
     }
 
     private Optional<HostedCluster.Identity> findUser(
@@ -226,10 +218,9 @@ public final class EksHosting {
       groups.add("system:nodes");
     }
     if (items(entry.hidden().path("policies"))
-        .anyMatch(
-            policy ->
-                policy.path("policyArn").asText().endsWith("/AmazonEKSClusterAdminPolicy")
-                    && policy.at("/accessScope/type").asText().equals("cluster"))) {
+        .anyMatch(policy ->
+            policy.path("policyArn").asText().endsWith("/AmazonEKSClusterAdminPolicy")
+                && policy.at("/accessScope/type").asText().equals("cluster"))) {
       groups.add(MASTERS);
     }
     return new HostedCluster.Identity(entry.text("username"), groups);
@@ -247,10 +238,9 @@ public final class EksHosting {
                   true))
           .filter(entry -> entry.path(role ? "rolearn" : "userarn").asText().equals(principal))
           .findFirst()
-          .map(
-              entry ->
-                  new HostedCluster.Identity(
-                      entry.path("username").asText(), readTexts(entry.path("groups"))));
+          .map(entry ->
+              new HostedCluster.Identity(
+                  entry.path("username").asText(), readTexts(entry.path("groups"))));
     } catch (IOException _) {
       return Optional.empty();
     }

@@ -73,11 +73,10 @@ public final class EksNodeGroups {
     String vpc = cluster.shown().at("/resourcesVpcConfig/vpcId").asText();
     if (request.path("subnets").isEmpty()
         || !items(request.path("subnets"))
-            .allMatch(
-                id ->
-                    call.find(ResourceType.SUBNET, id.asText())
-                        .filter(subnet -> subnet.text("vpcId").equals(vpc))
-                        .isPresent())) {
+            .allMatch(id ->
+                call.find(ResourceType.SUBNET, id.asText())
+                    .filter(subnet -> subnet.text("vpcId").equals(vpc))
+                    .isPresent())) {
       throw EksProtocol.invalid("Subnets specified must belong to the VPC: " + vpc);
     }
     Map<String, String> template = readTemplate(call, request.path("launchTemplate"));
@@ -166,18 +165,15 @@ public final class EksNodeGroups {
     }
     Map<String, String> contents =
         call.find(ResourceType.LAUNCH_TEMPLATE, reference.path("id").asText())
-            .flatMap(
-                template ->
-                    LaunchTemplates.contents(
-                        template, reference.path("version").asText("$Default")))
+            .flatMap(template ->
+                LaunchTemplates.contents(template, reference.path("version").asText("$Default")))
             .orElseThrow(
                 () -> EksProtocol.invalid("The launch template or its version does not exist"));
     if (contents.keySet().stream()
-        .anyMatch(
-            key ->
-                key.startsWith("IamInstanceProfile")
-                    || key.startsWith("InstanceMarketOptions")
-                    || key.endsWith("SubnetId"))) {
+        .anyMatch(key ->
+            key.startsWith("IamInstanceProfile")
+                || key.startsWith("InstanceMarketOptions")
+                || key.endsWith("SubnetId"))) {
       throw EksProtocol.invalid(
           "The launch template must not specify an instance profile, market options or a subnet");
     }

@@ -66,11 +66,10 @@ public final class EksNodes {
     ObjectNode document = group.shown().deepCopy();
     ArrayNode issues = document.putObject("health").putArray("issues");
     Optional<Resource> scalingGroup = call.find(ResourceType.SCALING_GROUP, groupName(group));
-    scalingGroup.ifPresent(
-        found ->
-            document
-                .withObjectProperty("scalingConfig")
-                .set("desiredSize", found.shown().get("DesiredCapacity")));
+    scalingGroup.ifPresent(found ->
+        document
+            .withObjectProperty("scalingConfig")
+            .set("desiredSize", found.shown().get("DesiredCapacity")));
     String failure =
         scalingGroup
             .map(found -> found.hidden().at("/failure/StatusMessage").asText())
@@ -93,12 +92,11 @@ public final class EksNodes {
         next -> next.find(TYPE, id).ifPresent(group -> step(next, group)),
         (next, error) ->
             next.find(TYPE, id)
-                .ifPresent(
-                    group ->
-                        next.transaction()
-                            .put(
-                                group.withHidden(
-                                    hidden -> hidden.put("failure", error.getMessage())))));
+                .ifPresent(group ->
+                    next.transaction()
+                        .put(
+                            group.withHidden(
+                                hidden -> hidden.put("failure", error.getMessage())))));
   }
 
   public void instanceChanged(Call call, Resource instance) {
@@ -122,16 +120,15 @@ public final class EksNodes {
   public void resume(World world) {
     world
         .everywhere(Call.CLOUD, TYPE.type())
-        .forEach(
-            group ->
-                later.resume(
-                    group.key(),
-                    Duration.ZERO,
-                    call -> {
-                      call.find(ResourceType.EKS_CLUSTER, group.text("clusterName"))
-                          .ifPresent(cluster -> EksAccessEntries.admitNodeGroups(call, cluster));
-                      schedule(call, group.id());
-                    }));
+        .forEach(group ->
+            later.resume(
+                group.key(),
+                Duration.ZERO,
+                call -> {
+                  call.find(ResourceType.EKS_CLUSTER, group.text("clusterName"))
+                      .ifPresent(cluster -> EksAccessEntries.admitNodeGroups(call, cluster));
+                  schedule(call, group.id());
+                }));
   }
 
   private void step(Call call, Resource group) {
@@ -177,12 +174,11 @@ public final class EksNodes {
     if (!empty) {
       scalingGroup
           .filter(found -> !ScalingActivities.isDeleting(found))
-          .ifPresent(
-              found ->
-                  callScaling(
-                      call,
-                      "DeleteAutoScalingGroup",
-                      Map.of("AutoScalingGroupName", found.id(), "ForceDelete", "true")));
+          .ifPresent(found ->
+              callScaling(
+                  call,
+                  "DeleteAutoScalingGroup",
+                  Map.of("AutoScalingGroupName", found.id(), "ForceDelete", "true")));
       return;
     }
     scalingGroup.ifPresent(found -> Records.delete(call, ResourceType.SCALING_GROUP, found));
@@ -210,21 +206,20 @@ public final class EksNodes {
     String number = Integer.toString(revision);
     Resource template =
         call.find(ResourceType.LAUNCH_TEMPLATE, group.secret("template"))
-            .orElseGet(
-                () -> {
-                  String id = Ids.next(ResourceType.LAUNCH_TEMPLATE.prefix());
-                  return Records.createPart(
-                      call,
-                      ResourceType.LAUNCH_TEMPLATE,
+            .orElseGet(() -> {
+              String id = Ids.next(ResourceType.LAUNCH_TEMPLATE.prefix());
+              return Records.createPart(
+                  call,
+                  ResourceType.LAUNCH_TEMPLATE,
+                  id,
+                  object(
+                      "launchTemplateId",
                       id,
-                      object(
-                          "launchTemplateId",
-                          id,
-                          "launchTemplateName",
-                          groupName(group),
-                          "tagSet",
-                          array()));
-                });
+                      "launchTemplateName",
+                      groupName(group),
+                      "tagSet",
+                      array()));
+            });
     ObjectNode data = object();
     contents(call, group).forEach(data::put);
     call.transaction()
@@ -254,12 +249,11 @@ public final class EksNodes {
             number));
     return call.transaction()
         .put(
-            group.withHidden(
-                hidden ->
-                    hidden
-                        .put("template", template.id())
-                        .put("revision", revision)
-                        .put("source", source)));
+            group.withHidden(hidden ->
+                hidden
+                    .put("template", template.id())
+                    .put("revision", revision)
+                    .put("source", source)));
   }
 
   /** The user's launch template, and what EKS adds to it. */
@@ -312,18 +306,16 @@ public final class EksNodes {
         .shown()
         .path("labels")
         .properties()
-        .forEach(
-            label ->
-                flags.add("--node-labels=" + label.getKey() + "=" + label.getValue().asText()));
+        .forEach(label ->
+            flags.add("--node-labels=" + label.getKey() + "=" + label.getValue().asText()));
     items(group.shown().path("taints"))
-        .forEach(
-            taint ->
-                flags.add(
-                    "--register-with-taints=%s=%s:%s"
-                        .formatted(
-                            taint.path("key").asText(),
-                            taint.path("value").asText(),
-                            EFFECTS.get(taint.path("effect").asText()))));
+        .forEach(taint ->
+            flags.add(
+                "--register-with-taints=%s=%s:%s"
+                    .formatted(
+                        taint.path("key").asText(),
+                        taint.path("value").asText(),
+                        EFFECTS.get(taint.path("effect").asText()))));
     return flags;
   }
 

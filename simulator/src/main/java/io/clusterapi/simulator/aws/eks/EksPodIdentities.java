@@ -50,11 +50,10 @@ public final class EksPodIdentities {
   private static Stream<Resource> select(Call call) {
     JsonNode request = call.json();
     return EksClusters.children(call, TYPE, EksClusters.require(call).id()).stream()
-        .filter(
-            one ->
-                Stream.of("namespace", "serviceAccount")
-                    .filter(request::has)
-                    .allMatch(field -> request.get(field).asText().equals(one.text(field))));
+        .filter(one ->
+            Stream.of("namespace", "serviceAccount")
+                .filter(request::has)
+                .allMatch(field -> request.get(field).asText().equals(one.text(field))));
   }
 
   private ObjectNode create(Call call) {

@@ -81,14 +81,13 @@ public final class EksProtocol {
             .forEach(i -> input.put(pattern[i].replaceAll("[{}]", ""), decode(steps[i])));
         for (String parameter : request.query().split("&", -1)) {
           readQuery(parameter)
-              .forEach(
-                  (name, value) -> {
-                    if (name.equals("tagKeys")) {
-                      input.withArrayProperty(name).add(value);
-                    } else {
-                      input.put(name, value);
-                    }
-                  });
+              .forEach((name, value) -> {
+                if (name.equals("tagKeys")) {
+                  input.withArrayProperty(name).add(value);
+                } else {
+                  input.put(name, value);
+                }
+              });
         }
         return route[0];
       }

@@ -123,25 +123,23 @@ public final class EksSettings {
     Set<String> enabled = new HashSet<>();
     Stream.concat(
             items(before.path("clusterLogging")), items(request.at("/logging/clusterLogging")))
-        .forEach(
-            setup -> {
-              List<String> types = items(setup.path("types")).map(JsonNode::asText).toList();
-              if (setup.path("enabled").asBoolean()) {
-                enabled.addAll(types);
-              } else {
-                types.forEach(enabled::remove);
-              }
-            });
+        .forEach(setup -> {
+          List<String> types = items(setup.path("types")).map(JsonNode::asText).toList();
+          if (setup.path("enabled").asBoolean()) {
+            enabled.addAll(types);
+          } else {
+            types.forEach(enabled::remove);
+          }
+        });
     return object(
         "clusterLogging",
         Stream.of(true, false)
-            .map(
-                on ->
-                    object(
-                        "enabled",
-                        on,
-                        "types",
-                        LOGS.stream().filter(log -> enabled.contains(log) == on).toList()))
+            .map(on ->
+                object(
+                    "enabled",
+                    on,
+                    "types",
+                    LOGS.stream().filter(log -> enabled.contains(log) == on).toList()))
             .filter(setup -> !setup.path("types").isEmpty())
             .toList());
   }

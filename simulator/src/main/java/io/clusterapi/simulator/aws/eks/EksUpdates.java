@@ -93,23 +93,20 @@ public final class EksUpdates {
   private void finish(Call call, String id) {
     call.find(ResourceType.EKS_UPDATE, id)
         .filter(EksUpdates::isOpen)
-        .ifPresent(
-            update -> {
-              call.transaction().put(update.with(shown -> shown.put("status", "Successful")));
-              call.view()
-                  .find(call.scope(), update.secret("type"), update.secret("id"))
-                  .filter(target -> target.text("status").equals("UPDATING"))
-                  .map(
-                      target ->
-                          call.transaction()
-                              .put(
-                                  target.with(
-                                      shown ->
-                                          shown
-                                              .put("status", "ACTIVE")
-                                              .setAll((ObjectNode) update.hidden().get("change")))))
-                  .ifPresent(target -> updated.accept(call, target));
-            });
+        .ifPresent(update -> {
+          call.transaction().put(update.with(shown -> shown.put("status", "Successful")));
+          call.view()
+              .find(call.scope(), update.secret("type"), update.secret("id"))
+              .filter(target -> target.text("status").equals("UPDATING"))
+              .map(target ->
+                  call.transaction()
+                      .put(
+                          target.with(shown ->
+                              shown
+                                  .put("status", "ACTIVE")
+                                  .setAll((ObjectNode) update.hidden().get("change")))))
+              .ifPresent(target -> updated.accept(call, target));
+        });
   }
 
   private static boolean isOpen(Resource update) {
@@ -119,9 +116,8 @@ public final class EksUpdates {
   public void resume(World world) {
     world.everywhere(Call.CLOUD, ResourceType.EKS_UPDATE.type()).stream()
         .filter(EksUpdates::isOpen)
-        .forEach(
-            update ->
-                later.resume(
-                    update.key(), settings.loadBalancerDelay(), next -> finish(next, update.id())));
+        .forEach(update ->
+            later.resume(
+                update.key(), settings.loadBalancerDelay(), next -> finish(next, update.id())));
   }
 }

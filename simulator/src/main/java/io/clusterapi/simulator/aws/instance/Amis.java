@@ -30,14 +30,13 @@ final class Amis {
         published.values().stream()
             .filter(one -> one.isIn(call.region()))
             .filter(one -> !isHidden(one) || owner(one).equals(call.account()))
-            .map(
-                one ->
-                    new Inventory.Image(
-                        Inventory.id(call.region(), one.name()),
-                        owner(one),
-                        one.name(),
-                        one.name().contains("arm64") ? "arm64" : "x86_64",
-                        one.kubernetesVersion())));
+            .map(one ->
+                new Inventory.Image(
+                    Inventory.id(call.region(), one.name()),
+                    owner(one),
+                    one.name(),
+                    one.name().contains("arm64") ? "arm64" : "x86_64",
+                    one.kubernetesVersion())));
   }
 
   Optional<Inventory.Image> find(String id) {
@@ -59,14 +58,13 @@ final class Amis {
   ObjectNode document(Inventory.Image image) {
     ObjectNode document = Inventory.document(image);
     findPublished(image)
-        .ifPresent(
-            one -> {
-              document.put("creationDate", TIME.format(one.created()));
-              document.put("isPublic", !isHidden(one));
-              if (one.isDeprecated()) {
-                document.put("deprecationTime", TIME.format(one.created()));
-              }
-            });
+        .ifPresent(one -> {
+          document.put("creationDate", TIME.format(one.created()));
+          document.put("isPublic", !isHidden(one));
+          if (one.isDeprecated()) {
+            document.put("deprecationTime", TIME.format(one.created()));
+          }
+        });
     return document;
   }
 

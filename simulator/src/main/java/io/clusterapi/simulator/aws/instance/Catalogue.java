@@ -91,15 +91,14 @@ public final class Catalogue {
     List<ObjectNode> regions =
         Inventory.regions().stream()
             .filter(name -> wanted.isEmpty() || wanted.contains(name))
-            .map(
-                name ->
-                    object(
-                        "regionName",
-                        name,
-                        "regionEndpoint",
-                        "ec2." + name + ".amazonaws.com",
-                        "optInStatus",
-                        "opt-in-not-required"))
+            .map(name ->
+                object(
+                    "regionName",
+                    name,
+                    "regionEndpoint",
+                    "ec2." + name + ".amazonaws.com",
+                    "optInStatus",
+                    "opt-in-not-required"))
             .toList();
     return object("regionInfo", arrayOf(REGIONS.apply(call, regions, r -> r)));
   }
@@ -114,27 +113,26 @@ public final class Catalogue {
     List<ObjectNode> zones =
         Inventory.zones(call.region()).stream()
             .filter(name -> wanted.isEmpty() || wanted.contains(name))
-            .map(
-                name ->
-                    object(
-                        "zoneName",
-                        name,
-                        "zoneState",
-                        "available",
-                        "regionName",
-                        call.region(),
-                        "messageSet",
-                        array(),
-                        "zoneId",
-                        Inventory.zoneId(name),
-                        "zoneType",
-                        "availability-zone",
-                        "groupName",
-                        call.region() + "-zg-1",
-                        "networkBorderGroup",
-                        call.region(),
-                        "optInStatus",
-                        "opt-in-not-required"))
+            .map(name ->
+                object(
+                    "zoneName",
+                    name,
+                    "zoneState",
+                    "available",
+                    "regionName",
+                    call.region(),
+                    "messageSet",
+                    array(),
+                    "zoneId",
+                    Inventory.zoneId(name),
+                    "zoneType",
+                    "availability-zone",
+                    "groupName",
+                    call.region() + "-zg-1",
+                    "networkBorderGroup",
+                    call.region(),
+                    "optInStatus",
+                    "opt-in-not-required"))
             .toList();
     return object("availabilityZoneInfo", arrayOf(ZONES.apply(call, zones, z -> z)));
   }
@@ -214,13 +212,10 @@ public final class Catalogue {
         };
     List<ObjectNode> offerings =
         Inventory.instanceTypes().keySet().stream()
-            .flatMap(
-                type ->
-                    places.stream()
-                        .map(
-                            place ->
-                                object(
-                                    "instanceType", type, "locationType", kind, "location", place)))
+            .flatMap(type ->
+                places.stream()
+                    .map(place ->
+                        object("instanceType", type, "locationType", kind, "location", place)))
             .toList();
     return object("instanceTypeOfferingSet", arrayOf(OFFERINGS.apply(call, offerings, o -> o)));
   }

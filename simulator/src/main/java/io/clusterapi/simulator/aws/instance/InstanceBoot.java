@@ -138,15 +138,14 @@ final class InstanceBoot implements BootSource {
         world
             .read(view -> view.find(scope(region), type.type(), name))
             .filter(one -> !one.shown().has("DeletedDate"))
-            .orElseThrow(
-                () ->
-                    new BootFailure(
-                        "boot hook: could not get secret value "
-                            + name
-                            + " in "
-                            + region
-                            + ": "
-                            + type.notFound(name).code()));
+            .orElseThrow(() ->
+                new BootFailure(
+                    "boot hook: could not get secret value "
+                        + name
+                        + " in "
+                        + region
+                        + ": "
+                        + type.notFound(name).code()));
     JsonNode binary =
         secret.hidden().path(type == ResourceType.PARAMETER ? "Value" : "SecretBinary");
     if (binary.isMissingNode()) {
@@ -156,14 +155,13 @@ final class InstanceBoot implements BootSource {
   }
 
   private void delete(String region, ResourceType type, String name) {
-    world.write(
-        transaction -> {
-          Call call = Call.later(scope(region), transaction, world.clock().instant());
-          transaction
-              .find(scope(region), type.type(), name)
-              .ifPresent(secret -> Records.delete(call, type, secret));
-          return null;
-        });
+    world.write(transaction -> {
+      Call call = Call.later(scope(region), transaction, world.clock().instant());
+      transaction
+          .find(scope(region), type.type(), name)
+          .ifPresent(secret -> Records.delete(call, type, secret));
+      return null;
+    });
   }
 
   /** The Name tag of the instance. */

@@ -88,12 +88,11 @@ public final class InstanceLaunch {
     Optional<String> profile = profile(call);
     parameters
         .find("KeyName")
-        .ifPresent(
-            name -> {
-              if (!KeyPairs.exists(call, name)) {
-                throw ResourceType.KEY_PAIR.notFound(name);
-              }
-            });
+        .ifPresent(name -> {
+          if (!KeyPairs.exists(call, name)) {
+            throw ResourceType.KEY_PAIR.notFound(name);
+          }
+        });
     String userData = userData(parameters);
     int count = room(call, type, least, most);
     String reservation = Ids.next("r-");
@@ -140,17 +139,16 @@ public final class InstanceLaunch {
     Parameters given = call.parameters().group("IamInstanceProfile");
     Optional<String> name =
         given.find("Name").or(() -> given.find("Arn").map(arn -> arn.replaceFirst(".*/", "")));
-    name.ifPresent(
-        one -> {
-          // EKS makes the profile for the role of a node group.
-          if (!Inventory.instanceProfiles().contains(one) && IamRoles.find(call, one).isEmpty()) {
-            throw AwsError.invalid(
-                "Value ("
-                    + one
-                    + ") for parameter iamInstanceProfile.name is invalid. Invalid IAM Instance"
-                    + " Profile name");
-          }
-        });
+    name.ifPresent(one -> {
+      // EKS makes the profile for the role of a node group.
+      if (!Inventory.instanceProfiles().contains(one) && IamRoles.find(call, one).isEmpty()) {
+        throw AwsError.invalid(
+            "Value ("
+                + one
+                + ") for parameter iamInstanceProfile.name is invalid. Invalid IAM Instance"
+                + " Profile name");
+      }
+    });
     return name;
   }
 
@@ -247,15 +245,14 @@ public final class InstanceLaunch {
       shown.put("instanceLifecycle", "spot").put("spotInstanceRequestId", Ids.next("sir-"));
     }
     new LaunchOptions(call, type, subnet.text("availabilityZone")).addTo(shown);
-    profile.ifPresent(
-        name ->
-            shown.set(
-                "iamInstanceProfile",
-                object(
-                    "arn",
-                    "arn:aws:iam::" + call.account() + ":instance-profile/" + name,
-                    "id",
-                    "AIPA" + Ids.hex(16).toUpperCase(Locale.ROOT))));
+    profile.ifPresent(name ->
+        shown.set(
+            "iamInstanceProfile",
+            object(
+                "arn",
+                "arn:aws:iam::" + call.account() + ":instance-profile/" + name,
+                "id",
+                "AIPA" + Ids.hex(16).toUpperCase(Locale.ROOT))));
     if (primary.shown().at("/ipv6AddressesSet/0/isPrimaryIpv6").asBoolean()) {
       shown.set("ipv6Address", primary.shown().at("/ipv6AddressesSet/0/ipv6Address"));
     }
@@ -276,18 +273,17 @@ public final class InstanceLaunch {
     boolean keep = parameters.flag("DisableApiTermination", false);
     return call.transaction()
         .put(
-            instance.withHidden(
-                hidden -> {
-                  hidden.put("reservation", reservation);
-                  hidden.put("userData", userData);
-                  hidden.put("kubernetesVersion", image.kubernetesVersion());
-                  new Amis(call)
-                      .findPublished(image)
-                      .ifPresent(one -> hidden.put(PublishedImage.CRASHES, one.crashes()));
-                  hidden.put("protected", keep);
-                  hidden.set("interfaces", arrayOf(interfaces.stream().map(Resource::id).toList()));
-                  hidden.set("volumes", arrayOf(volumes.stream().map(Resource::id).toList()));
-                }));
+            instance.withHidden(hidden -> {
+              hidden.put("reservation", reservation);
+              hidden.put("userData", userData);
+              hidden.put("kubernetesVersion", image.kubernetesVersion());
+              new Amis(call)
+                  .findPublished(image)
+                  .ifPresent(one -> hidden.put(PublishedImage.CRASHES, one.crashes()));
+              hidden.put("protected", keep);
+              hidden.set("interfaces", arrayOf(interfaces.stream().map(Resource::id).toList()));
+              hidden.set("volumes", arrayOf(volumes.stream().map(Resource::id).toList()));
+            }));
   }
 
   private static String hostname(Call call, String id, Resource subnet, Resource primary) {
@@ -371,11 +367,10 @@ public final class InstanceLaunch {
       }
       return call.transaction()
           .put(
-              existing.with(
-                  shown -> {
-                    shown.put("status", "in-use");
-                    shown.set("attachment", attachment);
-                  }));
+              existing.with(shown -> {
+                shown.put("status", "in-use");
+                shown.set("attachment", attachment);
+              }));
     }
     Resource subnet = call.require(ResourceType.SUBNET, given.require("SubnetId"));
     Resource made =
@@ -393,17 +388,16 @@ public final class InstanceLaunch {
     ArrayNode tags = Tags.set(Tags.specified(call, ResourceType.NETWORK_INTERFACE));
     return call.transaction()
         .put(
-            made.with(
-                shown -> {
-                  shown.set("attachment", attachment);
-                  shown.set("tagSet", tags);
-                  shown.set("ipv6AddressesSet", Ipv6Blocks.ofNewInterface(subnet, given));
-                  if (publicly) {
-                    shown.set(
-                        "association",
-                        Addresses.association(call, Addresses.nextPublic(call), "amazon"));
-                  }
-                }));
+            made.with(shown -> {
+              shown.set("attachment", attachment);
+              shown.set("tagSet", tags);
+              shown.set("ipv6AddressesSet", Ipv6Blocks.ofNewInterface(subnet, given));
+              if (publicly) {
+                shown.set(
+                    "association",
+                    Addresses.association(call, Addresses.nextPublic(call), "amazon"));
+              }
+            }));
   }
 
   /** What an instance is shown as: its interfaces are looked up, they have a life of their own. */
@@ -412,12 +406,11 @@ public final class InstanceLaunch {
     ArrayNode interfaces = document.putArray("networkInterfaceSet");
     Documents.items(instance.hidden().path("interfaces"))
         .flatMap(id -> call.find(ResourceType.NETWORK_INTERFACE, id.asText()).stream())
-        .forEach(
-            one -> {
-              ObjectNode shown = object().setAll(one.shown());
-              shown.remove("tagSet");
-              interfaces.add(shown);
-            });
+        .forEach(one -> {
+          ObjectNode shown = object().setAll(one.shown());
+          shown.remove("tagSet");
+          interfaces.add(shown);
+        });
     return document;
   }
 }

@@ -147,22 +147,19 @@ public final class InstanceStates {
     onTerminated.accept(call, instance.id());
     Resource gone =
         set(call, instance, "terminated", "Client.UserInitiatedShutdown")
-            .with(
-                shown -> {
-                  for (String field :
-                      List.of("privateIpAddress", "ipAddress", "subnetId", "vpcId")) {
-                    shown.remove(field);
-                  }
-                  shown.put("privateDnsName", "").put("dnsName", "");
-                  shown.set("groupSet", array());
-                  shown.set("blockDeviceMapping", array());
-                })
-            .withHidden(
-                hidden -> {
-                  hidden.put("userData", "");
-                  hidden.set("interfaces", array());
-                  hidden.set("volumes", array());
-                });
+            .with(shown -> {
+              for (String field : List.of("privateIpAddress", "ipAddress", "subnetId", "vpcId")) {
+                shown.remove(field);
+              }
+              shown.put("privateDnsName", "").put("dnsName", "");
+              shown.set("groupSet", array());
+              shown.set("blockDeviceMapping", array());
+            })
+            .withHidden(hidden -> {
+              hidden.put("userData", "");
+              hidden.set("interfaces", array());
+              hidden.set("volumes", array());
+            });
     call.transaction().put(gone);
     Records.deleted(call, ResourceType.INSTANCE, instance);
     call.transaction().afterCommit(() -> machines.destroy(instance));
@@ -175,11 +172,10 @@ public final class InstanceStates {
     } else {
       call.transaction()
           .put(
-              networkInterface.with(
-                  shown -> {
-                    shown.remove("attachment");
-                    shown.put("status", "available");
-                  }));
+              networkInterface.with(shown -> {
+                shown.remove("attachment");
+                shown.put("status", "available");
+              }));
     }
   }
 
@@ -232,19 +228,18 @@ public final class InstanceStates {
     listener.accept(call, instance);
     return call.transaction()
         .put(
-            instance.with(
-                shown -> {
-                  shown.set("instanceState", state(state));
-                  if (reason == null) {
-                    shown.remove("stateReason");
-                    shown.put("reason", "");
-                  } else {
-                    shown.put("reason", "User initiated");
-                    shown.set(
-                        "stateReason",
-                        object("code", reason, "message", reason + ": User initiated shutdown"));
-                  }
-                }));
+            instance.with(shown -> {
+              shown.set("instanceState", state(state));
+              if (reason == null) {
+                shown.remove("stateReason");
+                shown.put("reason", "");
+              } else {
+                shown.put("reason", "User initiated");
+                shown.set(
+                    "stateReason",
+                    object("code", reason, "message", reason + ": User initiated shutdown"));
+              }
+            }));
   }
 
   /** Takes up what was under way when the simulator stopped, and switches the machines on. */

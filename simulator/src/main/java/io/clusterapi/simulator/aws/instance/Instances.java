@@ -92,10 +92,9 @@ public final class Instances {
     ObjectNode reservation = reservation(call, launched.instances().getFirst());
     launched
         .instances()
-        .forEach(
-            instance ->
-                Documents.list(reservation, "instancesSet")
-                    .add(InstanceLaunch.document(call, instance)));
+        .forEach(instance ->
+            Documents.list(reservation, "instancesSet")
+                .add(InstanceLaunch.document(call, instance)));
     return reservation;
   }
 
@@ -147,11 +146,10 @@ public final class Instances {
               .findFirst()
               .map(JsonNode::asText)
               .flatMap(id -> call.find(ResourceType.NETWORK_INTERFACE, id))
-              .orElseThrow(
-                  () ->
-                      new AwsError(
-                          "IncorrectInstanceState",
-                          "Instance " + instance.id() + " has no network interface"));
+              .orElseThrow(() ->
+                  new AwsError(
+                      "IncorrectInstanceState",
+                      "Instance " + instance.id() + " has no network interface"));
       Resource changed = NetworkInterfaces.withGroups(call, primary, groups);
       call.transaction().put(changed);
       call.transaction()
@@ -189,18 +187,17 @@ public final class Instances {
     Resource changed =
         call.transaction()
             .put(
-                instance.with(
-                    shown -> {
-                      ObjectNode options = (ObjectNode) shown.path("metadataOptions");
-                      given.find("HttpTokens").ifPresent(v -> options.put("httpTokens", v));
-                      given.find("HttpEndpoint").ifPresent(v -> options.put("httpEndpoint", v));
-                      given
-                          .number("HttpPutResponseHopLimit")
-                          .ifPresent(v -> options.put("httpPutResponseHopLimit", v));
-                      given
-                          .find("InstanceMetadataTags")
-                          .ifPresent(v -> options.put("instanceMetadataTags", v));
-                    }));
+                instance.with(shown -> {
+                  ObjectNode options = (ObjectNode) shown.path("metadataOptions");
+                  given.find("HttpTokens").ifPresent(v -> options.put("httpTokens", v));
+                  given.find("HttpEndpoint").ifPresent(v -> options.put("httpEndpoint", v));
+                  given
+                      .number("HttpPutResponseHopLimit")
+                      .ifPresent(v -> options.put("httpPutResponseHopLimit", v));
+                  given
+                      .find("InstanceMetadataTags")
+                      .ifPresent(v -> options.put("instanceMetadataTags", v));
+                }));
     return object(
         "instanceId",
         instance.id(),

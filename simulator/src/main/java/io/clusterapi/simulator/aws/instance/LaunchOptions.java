@@ -145,9 +145,8 @@ final class LaunchOptions {
     if (target.isPresent() || preference.isPresent()) {
       ObjectNode specification = object();
       preference.ifPresent(text -> specification.put("capacityReservationPreference", text));
-      target.ifPresent(
-          id ->
-              specification.set("capacityReservationTarget", object("capacityReservationId", id)));
+      target.ifPresent(id ->
+          specification.set("capacityReservationTarget", object("capacityReservationId", id)));
       shown.set("capacityReservationSpecification", specification);
     }
   }

@@ -134,11 +134,10 @@ public final class LaunchTemplates {
             .put(
                 template
                     .with(shown -> shown.put("latestVersionNumber", number))
-                    .withHidden(
-                        hidden ->
-                            hidden
-                                .withObjectProperty("versions")
-                                .set(Integer.toString(number), version)));
+                    .withHidden(hidden ->
+                        hidden
+                            .withObjectProperty("versions")
+                            .set(Integer.toString(number), version)));
     return object("launchTemplateVersion", document(next, Integer.toString(number)));
   }
 

@@ -135,10 +135,8 @@ final class LifecycleHooks {
         ScalingActivities.members(call, group(call).id()).stream()
             .filter(member -> member.id().equals(id) && member.hidden().path(WAITS).has(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new AwsError(
-                        INVALID, "No active Lifecycle Action found with instance ID " + id));
+            .orElseThrow(() ->
+                new AwsError(INVALID, "No active Lifecycle Action found with instance ID " + id));
     answer(call, instance, name, call.parameters().require("LifecycleActionResult"));
     return object();
   }

@@ -184,35 +184,32 @@ public final class ScalingActivities {
     String emptiest =
         Stream.of(group.text("VPCZoneIdentifier").split(","))
             .min(
-                Comparator.comparingLong(
-                    subnet ->
-                        staying.stream()
-                            .filter(member -> member.text("subnetId").equals(subnet))
-                            .count()))
+                Comparator.comparingLong(subnet ->
+                    staying.stream()
+                        .filter(member -> member.text("subnetId").equals(subnet))
+                        .count()))
             .orElseThrow();
     String first =
         parameters.containsKey("NetworkInterface.1.DeviceIndex") ? "NetworkInterface.1." : "";
     parameters.putAll(Map.of("MinCount", "1", "MaxCount", "1", first + "SubnetId", emptiest));
     Resource instance =
-        launch.launch(call.toEc2("RunInstances", new Parameters(parameters))).instances().getFirst();
+        launch
+            .launch(call.toEc2("RunInstances", new Parameters(parameters)))
+            .instances()
+            .getFirst();
     call.transaction()
         .put(
             instance
                 .with(shown -> shown.set("tagSet", launchTags(group, instance)))
-                .withHidden(
-                    hidden ->
-                        hidden
-                            .put("group", name)
-                            .put(
-                                "templateVersion",
-                                LaunchTemplates.number(
-                                    template, reference.path("Version").asText()))
-                            .put(
-                                "protectedFromScaleIn",
-                                group
-                                    .shown()
-                                    .path("NewInstancesProtectedFromScaleIn")
-                                    .asBoolean())));
+                .withHidden(hidden ->
+                    hidden
+                        .put("group", name)
+                        .put(
+                            "templateVersion",
+                            LaunchTemplates.number(template, reference.path("Version").asText()))
+                        .put(
+                            "protectedFromScaleIn",
+                            group.shown().path("NewInstancesProtectedFromScaleIn").asBoolean())));
     call.transaction().put(group.withHidden(hidden -> hidden.remove("failure")));
     states.begin(call, instance);
     hooks.hold(call, group, instance.id(), LifecycleHooks.LAUNCHING);
@@ -231,21 +228,20 @@ public final class ScalingActivities {
 
   private void recordFailure(Call call, String name, AwsError error) {
     call.find(ResourceType.SCALING_GROUP, name)
-        .ifPresent(
-            group -> {
-              ObjectNode failure =
-                  activity(call, group, "Launching a new EC2 instance", "Failed")
-                      .put("StatusMessage", error.getMessage() + " Launching EC2 instance failed.");
-              call.transaction().put(group.withHidden(hidden -> hidden.set("failure", failure)));
-              if (retrying.add(group.key())) {
-                later.after(
-                    call,
-                    AFTER_FAILURE,
-                    next -> {
-                      retrying.remove(group.key());
-                      scale(next, name);
-                    });
-              }
-            });
+        .ifPresent(group -> {
+          ObjectNode failure =
+              activity(call, group, "Launching a new EC2 instance", "Failed")
+                  .put("StatusMessage", error.getMessage() + " Launching EC2 instance failed.");
+          call.transaction().put(group.withHidden(hidden -> hidden.set("failure", failure)));
+          if (retrying.add(group.key())) {
+            later.after(
+                call,
+                AFTER_FAILURE,
+                next -> {
+                  retrying.remove(group.key());
+                  scale(next, name);
+                });
+          }
+        });
   }
 }

@@ -131,56 +131,46 @@ public final class ScalingGroups {
             group.path("NewInstancesProtectedFromScaleIn").asBoolean()));
     given
         .find("VPCZoneIdentifier")
-        .ifPresent(
-            subnets -> {
-              ArrayNode zones =
-                  group.put("VPCZoneIdentifier", subnets).putArray("AvailabilityZones");
-              Stream.of(subnets.split(","))
-                  .map(
-                      id ->
-                          call.heardOf(ResourceType.SUBNET, id)
-                              .orElseThrow(
-                                  () ->
-                                      new AwsError(
-                                          INVALID, "The subnet ID '" + id + "' does not exist"))
-                              .text("availabilityZone"))
-                  .distinct()
-                  .forEach(zones::add);
-            });
+        .ifPresent(subnets -> {
+          ArrayNode zones = group.put("VPCZoneIdentifier", subnets).putArray("AvailabilityZones");
+          Stream.of(subnets.split(","))
+              .map(id ->
+                  call.heardOf(ResourceType.SUBNET, id)
+                      .orElseThrow(
+                          () -> new AwsError(INVALID, "The subnet ID '" + id + "' does not exist"))
+                      .text("availabilityZone"))
+              .distinct()
+              .forEach(zones::add);
+        });
     given
         .find(templateParameter(given) + ".LaunchTemplateId")
-        .ifPresent(
-            id -> {
-              String version = given.get(templateParameter(given) + ".Version", "$Default");
-              Resource template =
-                  call.heardOf(ResourceType.LAUNCH_TEMPLATE, id)
-                      .filter(found -> LaunchTemplates.contents(found, version).isPresent())
-                      .orElseThrow(
-                          () ->
-                              new AwsError(
-                                  INVALID,
-                                  "You must use a valid fully-formed launch template. The specified launch template with ID "
-                                      + id
-                                      + " does not exist."));
-              ObjectNode reference =
-                  object(
-                      "LaunchTemplateId",
-                      id,
-                      "LaunchTemplateName",
-                      template.text("launchTemplateName"),
-                      "Version",
-                      version);
-              if (given.hasGroup(MixedInstances.POLICY)) {
-                MixedInstances.configure(
-                    given,
-                    group,
-                    reference,
-                    LaunchTemplates.contents(template, version).orElseThrow());
-              } else {
-                group.remove(MixedInstances.POLICY);
-                group.set("LaunchTemplate", reference);
-              }
-            });
+        .ifPresent(id -> {
+          String version = given.get(templateParameter(given) + ".Version", "$Default");
+          Resource template =
+              call.heardOf(ResourceType.LAUNCH_TEMPLATE, id)
+                  .filter(found -> LaunchTemplates.contents(found, version).isPresent())
+                  .orElseThrow(() ->
+                      new AwsError(
+                          INVALID,
+                          "You must use a valid fully-formed launch template. The specified launch template with ID "
+                              + id
+                              + " does not exist."));
+          ObjectNode reference =
+              object(
+                  "LaunchTemplateId",
+                  id,
+                  "LaunchTemplateName",
+                  template.text("launchTemplateName"),
+                  "Version",
+                  version);
+          if (given.hasGroup(MixedInstances.POLICY)) {
+            MixedInstances.configure(
+                given, group, reference, LaunchTemplates.contents(template, version).orElseThrow());
+          } else {
+            group.remove(MixedInstances.POLICY);
+            group.set("LaunchTemplate", reference);
+          }
+        });
   }
 
   private static String templateParameter(Parameters given) {
@@ -233,20 +223,19 @@ public final class ScalingGroups {
     ObjectNode document = group.shown().deepCopy();
     ArrayNode tags = document.putArray("Tags");
     Tags.of(group.hidden().path("tags"))
-        .forEach(
-            (key, value) ->
-                tags.add(
-                    object(
-                        "ResourceId",
-                        group.id(),
-                        "ResourceType",
-                        TYPE.type(),
-                        "Key",
-                        key,
-                        "Value",
-                        value,
-                        "PropagateAtLaunch",
-                        isPropagated(group, key))));
+        .forEach((key, value) ->
+            tags.add(
+                object(
+                    "ResourceId",
+                    group.id(),
+                    "ResourceType",
+                    TYPE.type(),
+                    "Key",
+                    key,
+                    "Value",
+                    value,
+                    "PropagateAtLaunch",
+                    isPropagated(group, key))));
     ArrayNode instances = document.putArray("Instances");
     for (Resource instance : ScalingActivities.members(call, group.id())) {
       instances.add(
@@ -288,19 +277,17 @@ public final class ScalingGroups {
     Resource group = call.named(TYPE, "AutoScalingGroupName");
     call.transaction()
         .put(
-            group.with(
-                shown ->
-                    call.parameters().list("ScalingProcesses").stream()
-                        .filter(process -> !ScalingActivities.isSuspended(group, process))
-                        .forEach(
-                            process ->
-                                Documents.list(shown, "SuspendedProcesses")
-                                    .add(
-                                        object(
-                                            "ProcessName",
-                                            process,
-                                            "SuspensionReason",
-                                            "User suspended at " + call.now())))));
+            group.with(shown ->
+                call.parameters().list("ScalingProcesses").stream()
+                    .filter(process -> !ScalingActivities.isSuspended(group, process))
+                    .forEach(process ->
+                        Documents.list(shown, "SuspendedProcesses")
+                            .add(
+                                object(
+                                    "ProcessName",
+                                    process,
+                                    "SuspensionReason",
+                                    "User suspended at " + call.now())))));
     return object();
   }
 
@@ -308,11 +295,10 @@ public final class ScalingGroups {
     for (Parameters tag : call.parameters().groups("Tags")) {
       Resource group =
           call.require(TYPE, tag.require("ResourceId"))
-              .withHidden(
-                  hidden ->
-                      hidden
-                          .withObjectProperty("propagated")
-                          .put(tag.require("Key"), tag.flag("PropagateAtLaunch", false)));
+              .withHidden(hidden ->
+                  hidden
+                      .withObjectProperty("propagated")
+                      .put(tag.require("Key"), tag.flag("PropagateAtLaunch", false)));
       Map<String, String> tags = Tags.of(group.hidden().path("tags"));
       tags.put(tag.require("Key"), tag.get("Value", ""));
       Tags.check(tags, INVALID);
@@ -336,16 +322,13 @@ public final class ScalingGroups {
     call.parameters().require("ShouldDecrementDesiredCapacity");
     Resource instance =
         call.find(ResourceType.INSTANCE, id)
-            .filter(
-                found ->
-                    !ScalingActivities.groupOf(found).isEmpty()
-                        && !InstanceStates.name(found).equals("terminated"))
-            .orElseThrow(
-                () ->
-                    new AwsError(
-                        INVALID,
-                        "Instance Id not found - No managed instance found for instance ID: "
-                            + id));
+            .filter(found ->
+                !ScalingActivities.groupOf(found).isEmpty()
+                    && !InstanceStates.name(found).equals("terminated"))
+            .orElseThrow(() ->
+                new AwsError(
+                    INVALID,
+                    "Instance Id not found - No managed instance found for instance ID: " + id));
     Resource group = call.require(TYPE, ScalingActivities.groupOf(instance));
     if (call.parameters().flag("ShouldDecrementDesiredCapacity", false)
         && !ScalingActivities.isLeaving(instance)) {
@@ -375,13 +358,12 @@ public final class ScalingGroups {
     }
     call.transaction()
         .put(
-            group.with(
-                shown ->
-                    shown
-                        .put("Status", "Delete in progress")
-                        .put("MinSize", 0)
-                        .put("MaxSize", 0)
-                        .put("DesiredCapacity", 0)));
+            group.with(shown ->
+                shown
+                    .put("Status", "Delete in progress")
+                    .put("MinSize", 0)
+                    .put("MaxSize", 0)
+                    .put("DesiredCapacity", 0)));
     activities.schedule(call, group.id());
     return object();
   }

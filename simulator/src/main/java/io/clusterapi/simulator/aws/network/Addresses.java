@@ -127,11 +127,9 @@ public final class Addresses {
     Resource sequence =
         call.transaction()
             .find(SEQUENCES, "sequence", "public-address")
-            .orElseGet(
-                () ->
-                    call.transaction()
-                        .create(
-                            SEQUENCES, "sequence", "public-address", object("last", 0L), object()));
+            .orElseGet(() ->
+                call.transaction()
+                    .create(SEQUENCES, "sequence", "public-address", object("last", 0L), object()));
     long next = sequence.shown().path("last").asLong() % (PUBLIC.size() - 2) + 1;
     call.transaction().put(sequence.with(shown -> shown.put("last", next)));
     return PUBLIC.address(next);
@@ -170,11 +168,10 @@ public final class Addresses {
       target =
           NetworkInterfaces.ofInstance(call, instance.id()).stream()
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new AwsError(
-                          "InvalidInstanceID",
-                          "The instance '" + instance.id() + "' is not in a valid state"));
+              .orElseThrow(() ->
+                  new AwsError(
+                      "InvalidInstanceID",
+                      "The instance '" + instance.id() + "' is not in a valid state"));
     }
     if (address.shown().has("associationId")
         && !call.parameters().flag("AllowReassociation", false)) {
@@ -197,16 +194,15 @@ public final class Addresses {
     String instance = networkInterface.shown().path("attachment").path("instanceId").asText("");
     call.transaction()
         .put(
-            address.with(
-                shown -> {
-                  shown.put("associationId", association);
-                  shown.put("networkInterfaceId", networkInterface.id());
-                  shown.put("networkInterfaceOwnerId", call.account());
-                  shown.put("privateIpAddress", networkInterface.text("privateIpAddress"));
-                  if (!instance.isEmpty()) {
-                    shown.put("instanceId", instance);
-                  }
-                }));
+            address.with(shown -> {
+              shown.put("associationId", association);
+              shown.put("networkInterfaceId", networkInterface.id());
+              shown.put("networkInterfaceOwnerId", call.account());
+              shown.put("privateIpAddress", networkInterface.text("privateIpAddress"));
+              if (!instance.isEmpty()) {
+                shown.put("instanceId", instance);
+              }
+            }));
     ObjectNode association2 =
         association(call, address.text("publicIp"), call.account())
             .put("allocationId", allocation)
@@ -237,11 +233,10 @@ public final class Addresses {
                 one -> one.text("associationId").equals(association))
             .stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new AwsError(
-                        "InvalidAssociationID.NotFound",
-                        "The association ID '" + association + "' does not exist"));
+            .orElseThrow(() ->
+                new AwsError(
+                    "InvalidAssociationID.NotFound",
+                    "The association ID '" + association + "' does not exist"));
     disassociate(call, address);
     return object("return", true);
   }
@@ -258,14 +253,13 @@ public final class Addresses {
     String networkInterface = address.text("networkInterfaceId");
     call.transaction()
         .put(
-            address.with(
-                shown -> {
-                  shown.remove("associationId");
-                  shown.remove("networkInterfaceId");
-                  shown.remove("networkInterfaceOwnerId");
-                  shown.remove("privateIpAddress");
-                  shown.remove("instanceId");
-                }));
+            address.with(shown -> {
+              shown.remove("associationId");
+              shown.remove("networkInterfaceId");
+              shown.remove("networkInterfaceOwnerId");
+              shown.remove("privateIpAddress");
+              shown.remove("instanceId");
+            }));
     call.find(ResourceType.NETWORK_INTERFACE, networkInterface)
         .ifPresent(one -> call.transaction().put(one.with(shown -> shown.remove("association"))));
   }

@@ -96,10 +96,9 @@ public final class InternetGateways {
     }
     call.transaction()
         .put(
-            gateway.with(
-                shown ->
-                    Documents.list(shown, "attachmentSet")
-                        .add(object("vpcId", vpc.id(), "state", "available"))));
+            gateway.with(shown ->
+                Documents.list(shown, "attachmentSet")
+                    .add(object("vpcId", vpc.id(), "state", "available"))));
     return object("return", true);
   }
 

@@ -43,9 +43,8 @@ public final class Ipv6Blocks {
     BigInteger base = require(block, "ipv6CidrBlock");
     boolean inside =
         of(vpc)
-            .filter(
-                whole ->
-                    require(whole, "").shiftRight(BITS - 56).equals(base.shiftRight(BITS - 56)))
+            .filter(whole ->
+                require(whole, "").shiftRight(BITS - 56).equals(base.shiftRight(BITS - 56)))
             .isPresent();
     if (!inside || !block.endsWith("/64")) {
       throw new AwsError("InvalidSubnet.Range", "The IPv6 CIDR '" + block + "' is invalid.");

@@ -111,12 +111,11 @@ public final class NatGateways {
               "nat_gateway",
               List.of(),
               Optional.empty());
-      address.ifPresent(
-          eip -> {
-            Addresses.associate(call, eip.id(), networkInterface);
-            Documents.list(shown, "natGatewayAddressSet")
-                .add(Addresses.ofNatGateway(networkInterface, eip));
-          });
+      address.ifPresent(eip -> {
+        Addresses.associate(call, eip.id(), networkInterface);
+        Documents.list(shown, "natGatewayAddressSet")
+            .add(Addresses.ofNatGateway(networkInterface, eip));
+      });
       if (address.isEmpty()) {
         Documents.list(shown, "natGatewayAddressSet")
             .add(
@@ -132,11 +131,10 @@ public final class NatGateways {
             call, ResourceType.NAT_GATEWAY, id, tags.getOrDefault("Name", ""), shown, tags, token);
     call.transaction()
         .put(
-            gateway.withHidden(
-                hidden -> {
-                  hidden.put("zone", zone);
-                  failure.ifPresent(reason -> hidden.set("failure", reason));
-                }));
+            gateway.withHidden(hidden -> {
+              hidden.put("zone", zone);
+              failure.ifPresent(reason -> hidden.set("failure", reason));
+            }));
     tokens.remember(call, token, fingerprint, List.of(id));
     later.after(call, settings.natGatewayDelay(), c -> settle(c, gateway.key()));
     return object("natGateway", shown, "clientToken", token.isEmpty() ? null : token);
@@ -176,11 +174,10 @@ public final class NatGateways {
           .put(
               gateway
                   .get()
-                  .with(
-                      shown -> {
-                        shown.put("state", "failed");
-                        shown.setAll(failure);
-                      }));
+                  .with(shown -> {
+                    shown.put("state", "failed");
+                    shown.setAll(failure);
+                  }));
       Records.deleted(call, ResourceType.NAT_GATEWAY, gateway.get());
       later.forget(call, settings.terminatedVisible(), key);
     } else {
@@ -206,19 +203,16 @@ public final class NatGateways {
         .get()
         .shown()
         .path("natGatewayAddressSet")
-        .forEach(
-            address ->
-                call.find(
-                        ResourceType.NETWORK_INTERFACE, address.path("networkInterfaceId").asText())
-                    .ifPresent(one -> NetworkInterfaces.remove(call, one)));
+        .forEach(address ->
+            call.find(ResourceType.NETWORK_INTERFACE, address.path("networkInterfaceId").asText())
+                .ifPresent(one -> NetworkInterfaces.remove(call, one)));
     RouteTables.blackhole(call, key.id());
     call.transaction()
         .put(
             gateway
                 .get()
-                .with(
-                    shown ->
-                        shown.put("state", "deleted").put("deleteTime", call.now().toString())));
+                .with(shown ->
+                    shown.put("state", "deleted").put("deleteTime", call.now().toString())));
     Records.deleted(call, ResourceType.NAT_GATEWAY, gateway.get());
     later.forget(call, settings.terminatedVisible(), key);
   }

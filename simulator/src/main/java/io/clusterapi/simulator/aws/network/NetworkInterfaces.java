@@ -201,10 +201,9 @@ public final class NetworkInterfaces {
         .mentioning(
             call.scope(), ResourceType.NETWORK_INTERFACE.type(), List.of(subnet.id(), address))
         .stream()
-        .anyMatch(
-            one ->
-                one.text("subnetId").equals(subnet.id())
-                    && one.text("privateIpAddress").equals(address));
+        .anyMatch(one ->
+            one.text("subnetId").equals(subnet.id())
+                && one.text("privateIpAddress").equals(address));
   }
 
   private static String address(Call call, Resource subnet, Optional<String> wanted) {

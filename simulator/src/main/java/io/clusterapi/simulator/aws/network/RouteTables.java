@@ -180,11 +180,10 @@ public final class RouteTables {
     }
     call.transaction()
         .put(
-            table.with(
-                shown -> {
-                  Documents.removeWhere(shown.path("routeSet"), field(destination), destination);
-                  Documents.list(shown, "routeSet").add(route);
-                }));
+            table.with(shown -> {
+              Documents.removeWhere(shown.path("routeSet"), field(destination), destination);
+              Documents.list(shown, "routeSet").add(route);
+            }));
     return object("return", true);
   }
 
@@ -193,24 +192,21 @@ public final class RouteTables {
     String destination = destination(call);
     JsonNode route =
         find(table, destination)
-            .orElseThrow(
-                () ->
-                    new AwsError(
-                        "InvalidRoute.NotFound",
-                        "no route with destination-cidr-block "
-                            + destination
-                            + " in route table "
-                            + table.id()));
+            .orElseThrow(() ->
+                new AwsError(
+                    "InvalidRoute.NotFound",
+                    "no route with destination-cidr-block "
+                        + destination
+                        + " in route table "
+                        + table.id()));
     if (route.path("gatewayId").asText().equals("local")) {
       throw AwsError.invalid(
           "cannot remove local route " + destination + " in route table " + table.id());
     }
     call.transaction()
         .put(
-            table.with(
-                shown ->
-                    Documents.removeWhere(
-                        shown.path("routeSet"), field(destination), destination)));
+            table.with(shown ->
+                Documents.removeWhere(shown.path("routeSet"), field(destination), destination)));
     return object("return", true);
   }
 
@@ -269,11 +265,10 @@ public final class RouteTables {
       Resource gateway =
           call.find(ResourceType.NAT_GATEWAY, id)
               .filter(one -> !one.text("state").equals("deleted"))
-              .orElseThrow(
-                  () ->
-                      new AwsError(
-                          "InvalidNatGatewayID.NotFound",
-                          "The natGateway ID '" + id + "' does not exist"));
+              .orElseThrow(() ->
+                  new AwsError(
+                      "InvalidNatGatewayID.NotFound",
+                      "The natGateway ID '" + id + "' does not exist"));
       if (!gateway.text("vpcId").equals(vpc)) {
         throw AwsError.invalid(
             "route table "
@@ -302,21 +297,19 @@ public final class RouteTables {
           || Documents.anyWhere(routes, "egressOnlyInternetGatewayId", gateway)) {
         call.transaction()
             .put(
-                table.with(
-                    shown ->
-                        shown
-                            .path("routeSet")
-                            .forEach(
-                                route -> {
-                                  if (route.path("gatewayId").asText().equals(gateway)
-                                      || route.path("natGatewayId").asText().equals(gateway)
-                                      || route
-                                          .path("egressOnlyInternetGatewayId")
-                                          .asText()
-                                          .equals(gateway)) {
-                                    ((ObjectNode) route).put("state", "blackhole");
-                                  }
-                                })));
+                table.with(shown ->
+                    shown
+                        .path("routeSet")
+                        .forEach(route -> {
+                          if (route.path("gatewayId").asText().equals(gateway)
+                              || route.path("natGatewayId").asText().equals(gateway)
+                              || route
+                                  .path("egressOnlyInternetGatewayId")
+                                  .asText()
+                                  .equals(gateway)) {
+                            ((ObjectNode) route).put("state", "blackhole");
+                          }
+                        })));
       }
     }
   }
@@ -358,21 +351,20 @@ public final class RouteTables {
   private static void add(Call call, Resource table, String id, String subnet) {
     call.transaction()
         .put(
-            table.with(
-                shown ->
-                    Documents.list(shown, "associationSet")
-                        .add(
-                            object(
-                                "routeTableAssociationId",
-                                id,
-                                "routeTableId",
-                                table.id(),
-                                "subnetId",
-                                subnet,
-                                "main",
-                                false,
-                                "associationState",
-                                object("state", "associated")))));
+            table.with(shown ->
+                Documents.list(shown, "associationSet")
+                    .add(
+                        object(
+                            "routeTableAssociationId",
+                            id,
+                            "routeTableId",
+                            table.id(),
+                            "subnetId",
+                            subnet,
+                            "main",
+                            false,
+                            "associationState",
+                            object("state", "associated")))));
   }
 
   private ObjectNode replaceAssociation(Call call) {
@@ -398,12 +390,9 @@ public final class RouteTables {
           }
           call.transaction()
               .put(
-                  table.with(
-                      shown ->
-                          Documents.removeWhere(
-                              shown.path("associationSet"),
-                              "routeTableAssociationId",
-                              association)));
+                  table.with(shown ->
+                      Documents.removeWhere(
+                          shown.path("associationSet"), "routeTableAssociationId", association)));
           return one.path("subnetId").asText();
         }
       }
@@ -418,9 +407,8 @@ public final class RouteTables {
       if (Documents.anyWhere(table.shown().path("associationSet"), "subnetId", subnet)) {
         call.transaction()
             .put(
-                table.with(
-                    shown ->
-                        Documents.removeWhere(shown.path("associationSet"), "subnetId", subnet)));
+                table.with(shown ->
+                    Documents.removeWhere(shown.path("associationSet"), "subnetId", subnet)));
       }
     }
   }

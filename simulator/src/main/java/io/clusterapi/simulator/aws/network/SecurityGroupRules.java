@@ -72,11 +72,10 @@ public final class SecurityGroupRules {
   static Resource withRules(Resource group, ArrayNode rules) {
     return group
         .withHidden(hidden -> hidden.set("rules", rules))
-        .with(
-            shown -> {
-              shown.set("ipPermissions", permissions(rules, false));
-              shown.set("ipPermissionsEgress", permissions(rules, true));
-            });
+        .with(shown -> {
+          shown.set("ipPermissions", permissions(rules, false));
+          shown.set("ipPermissionsEgress", permissions(rules, true));
+        });
   }
 
   private static ArrayNode permissions(ArrayNode rules, boolean egress) {
@@ -281,11 +280,10 @@ public final class SecurityGroupRules {
   private static int port(Parameters permission, String name) {
     return permission
         .number(name)
-        .orElseThrow(
-            () ->
-                AwsError.invalid(
-                    "Invalid value 'Must specify both from and to ports with TCP/UDP.' for"
-                        + " portRange."));
+        .orElseThrow(() ->
+            AwsError.invalid(
+                "Invalid value 'Must specify both from and to ports with TCP/UDP.' for"
+                    + " portRange."));
   }
 
   private static ObjectNode rule(ObjectNode base, Parameters peer) {

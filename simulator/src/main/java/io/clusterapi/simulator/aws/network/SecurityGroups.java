@@ -198,9 +198,8 @@ public final class SecurityGroups {
         call.mentioning(ResourceType.SECURITY_GROUP, group.id(), _ -> true).stream()
             .filter(other -> !other.id().equals(group.id()))
             .flatMap(other -> Documents.items(other.hidden().path("rules")))
-            .anyMatch(
-                rule ->
-                    rule.path("referencedGroupInfo").path("groupId").asText().equals(group.id()));
+            .anyMatch(rule ->
+                rule.path("referencedGroupInfo").path("groupId").asText().equals(group.id()));
     if (worn || referenced) {
       throw AwsError.dependency("resource " + group.id() + " has a dependent object");
     }

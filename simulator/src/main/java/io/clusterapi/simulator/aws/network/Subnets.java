@@ -155,33 +155,31 @@ public final class Subnets {
     Parameters parameters = call.parameters();
     call.transaction()
         .put(
-            subnet.with(
-                shown -> {
-                  if (parameters.has("MapPublicIpOnLaunch.Value")) {
-                    shown.put(
-                        "mapPublicIpOnLaunch", parameters.flag("MapPublicIpOnLaunch.Value", false));
+            subnet.with(shown -> {
+              if (parameters.has("MapPublicIpOnLaunch.Value")) {
+                shown.put(
+                    "mapPublicIpOnLaunch", parameters.flag("MapPublicIpOnLaunch.Value", false));
+              }
+              for (String name : List.of("AssignIpv6AddressOnCreation", "EnableDns64")) {
+                if (parameters.has(name + ".Value")) {
+                  boolean value = parameters.flag(name + ".Value", false);
+                  if (value && Ipv6Blocks.of(subnet).isEmpty()) {
+                    throw AwsError.invalid(
+                        "Cannot set %s unless the subnet has an IPv6 CIDR block".formatted(name));
                   }
-                  for (String name : List.of("AssignIpv6AddressOnCreation", "EnableDns64")) {
-                    if (parameters.has(name + ".Value")) {
-                      boolean value = parameters.flag(name + ".Value", false);
-                      if (value && Ipv6Blocks.of(subnet).isEmpty()) {
-                        throw AwsError.invalid(
-                            "Cannot set %s unless the subnet has an IPv6 CIDR block"
-                                .formatted(name));
-                      }
-                      shown.put(Character.toLowerCase(name.charAt(0)) + name.substring(1), value);
-                    }
-                  }
-                  ObjectNode names = (ObjectNode) shown.path("privateDnsNameOptionsOnLaunch");
-                  parameters
-                      .find("PrivateDnsHostnameTypeOnLaunch")
-                      .ifPresent(type -> names.put("hostnameType", type));
-                  if (parameters.has("EnableResourceNameDnsARecordOnLaunch.Value")) {
-                    names.put(
-                        "enableResourceNameDnsARecord",
-                        parameters.flag("EnableResourceNameDnsARecordOnLaunch.Value", false));
-                  }
-                }));
+                  shown.put(Character.toLowerCase(name.charAt(0)) + name.substring(1), value);
+                }
+              }
+              ObjectNode names = (ObjectNode) shown.path("privateDnsNameOptionsOnLaunch");
+              parameters
+                  .find("PrivateDnsHostnameTypeOnLaunch")
+                  .ifPresent(type -> names.put("hostnameType", type));
+              if (parameters.has("EnableResourceNameDnsARecordOnLaunch.Value")) {
+                names.put(
+                    "enableResourceNameDnsARecord",
+                    parameters.flag("EnableResourceNameDnsARecordOnLaunch.Value", false));
+              }
+            }));
     return object("return", true);
   }
 

@@ -106,20 +106,18 @@ public final class Vpcs {
         call.transaction()
             .put(
                 Records.create(call, ResourceType.VPC, id, shown, tags)
-                    .withHidden(
-                        hidden ->
-                            hidden.put("enableDnsSupport", true).put("enableDnsHostnames", false)));
+                    .withHidden(hidden ->
+                        hidden.put("enableDnsSupport", true).put("enableDnsHostnames", false)));
     RouteTables.createMain(call, id, block);
     SecurityGroups.createDefault(call, id);
     // The answer does not name the IPv6 block yet.
     ObjectNode answer = vpc.shown().deepCopy();
     answer
         .path(Ipv6Blocks.SET)
-        .forEach(
-            one ->
-                ((ObjectNode) one)
-                    .put("ipv6CidrBlock", "")
-                    .set("ipv6CidrBlockState", object("state", "associating")));
+        .forEach(one ->
+            ((ObjectNode) one)
+                .put("ipv6CidrBlock", "")
+                .set("ipv6CidrBlockState", object("state", "associating")));
     return object("vpc", answer);
   }
 
@@ -242,9 +240,8 @@ public final class Vpcs {
     ObjectNode association = association(block, "associated");
     call.transaction()
         .put(
-            vpc.with(
-                shown ->
-                    Documents.list(shown, "cidrBlockAssociationSet").add(association.deepCopy())));
+            vpc.with(shown ->
+                Documents.list(shown, "cidrBlockAssociationSet").add(association.deepCopy())));
     ObjectNode answer = association.deepCopy();
     answer.set("cidrBlockState", object("state", "associating"));
     return object("vpcId", vpc.id(), "cidrBlockAssociation", answer);
@@ -262,11 +259,10 @@ public final class Vpcs {
                         one.shown().path("cidrBlockAssociationSet"), "associationId", id))
             .stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new AwsError(
-                        "InvalidVpcCidrBlockAssociationID.NotFound",
-                        "The vpc CIDR block association ID '" + id + "' does not exist"));
+            .orElseThrow(() ->
+                new AwsError(
+                    "InvalidVpcCidrBlockAssociationID.NotFound",
+                    "The vpc CIDR block association ID '" + id + "' does not exist"));
     JsonNode association =
         Documents.items(vpc.shown().path("cidrBlockAssociationSet"))
             .filter(one -> one.path("associationId").asText().equals(id))
@@ -286,10 +282,8 @@ public final class Vpcs {
     }
     call.transaction()
         .put(
-            vpc.with(
-                shown ->
-                    Documents.removeWhere(
-                        shown.path("cidrBlockAssociationSet"), "associationId", id)));
+            vpc.with(shown ->
+                Documents.removeWhere(shown.path("cidrBlockAssociationSet"), "associationId", id)));
     ObjectNode answer = association.deepCopy();
     answer.set("cidrBlockState", object("state", "disassociating"));
     return object("vpcId", vpc.id(), "cidrBlockAssociation", answer);

@@ -174,9 +174,8 @@ public final class Buckets {
     String body = input(call, "Body");
     Resource stored =
         call.find(ResourceType.OBJECT, path)
-            .orElseGet(
-                () ->
-                    Records.create(call, ResourceType.OBJECT, path, path, object(), Map.of(), ""));
+            .orElseGet(() ->
+                Records.create(call, ResourceType.OBJECT, path, path, object(), Map.of(), ""));
     call.transaction()
         .put(
             stored

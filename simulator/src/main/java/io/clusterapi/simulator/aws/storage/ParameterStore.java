@@ -40,9 +40,8 @@ public final class ParameterStore {
         .filter(Matcher::matches)
         .flatMap(
             path -> Inventory.eksImage(call.region(), path.group(1), path.group(2), path.group(3)))
-        .map(
-            image ->
-                object("Parameter", object("Name", name, "Type", "String", "Value", image.id())))
+        .map(image ->
+            object("Parameter", object("Name", name, "Type", "String", "Value", image.id())))
         .orElseThrow(() -> ResourceType.PARAMETER.notFound(name));
   }
 

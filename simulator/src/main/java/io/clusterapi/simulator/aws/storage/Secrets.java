@@ -109,11 +109,10 @@ public final class Secrets {
             Tags.set(tags, "Key", "Value"));
     Resource secret = Records.create(call, ResourceType.SECRET, name, name, shown, tags, version);
     Resource described =
-        secret.withHidden(
-            hidden -> {
-              hidden.put("name", name);
-              hidden.set("tags", Tags.set(tags));
-            });
+        secret.withHidden(hidden -> {
+          hidden.put("name", name);
+          hidden.set("tags", Tags.set(tags));
+        });
     return identity(call.transaction().put(withValue(described, binary, string)));
   }
 
@@ -127,16 +126,15 @@ public final class Secrets {
   }
 
   private static Resource withValue(Resource secret, JsonNode binary, JsonNode string) {
-    return secret.withHidden(
-        hidden -> {
-          hidden.remove(List.of("SecretBinary", "SecretString"));
-          if (!binary.isMissingNode()) {
-            hidden.set("SecretBinary", binary);
-          }
-          if (!string.isMissingNode()) {
-            hidden.set("SecretString", string);
-          }
-        });
+    return secret.withHidden(hidden -> {
+      hidden.remove(List.of("SecretBinary", "SecretString"));
+      if (!binary.isMissingNode()) {
+        hidden.set("SecretBinary", binary);
+      }
+      if (!string.isMissingNode()) {
+        hidden.set("SecretString", string);
+      }
+    });
   }
 
   /** A new version of the value; the same version again must hold the same value. */
@@ -263,16 +261,14 @@ public final class Secrets {
       }
       boolean any =
           Documents.items(filter.path("Values"))
-              .anyMatch(
-                  value ->
-                      key.equals("name")
-                          ? secret.id().startsWith(value.asText())
-                          : Documents.items(secret.shown().path("Tags"))
-                              .anyMatch(
-                                  tag ->
-                                      tag.path(key.equals("tag-key") ? "Key" : "Value")
-                                          .asText()
-                                          .startsWith(value.asText())));
+              .anyMatch(value ->
+                  key.equals("name")
+                      ? secret.id().startsWith(value.asText())
+                      : Documents.items(secret.shown().path("Tags"))
+                          .anyMatch(tag ->
+                              tag.path(key.equals("tag-key") ? "Key" : "Value")
+                                  .asText()
+                                  .startsWith(value.asText())));
       if (!any) {
         return false;
       }

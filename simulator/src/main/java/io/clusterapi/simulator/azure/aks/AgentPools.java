@@ -128,12 +128,9 @@ final class AgentPools {
     for (JsonNode name : names) {
       Resource machine =
           call.find(onPool.id().child("machines", name.asText()))
-              .orElseThrow(
-                  () ->
-                      ArmError.flat(
-                          400,
-                          "InvalidParameter",
-                          "The pool has no machine " + name.asText() + "."));
+              .orElseThrow(() ->
+                  ArmError.flat(
+                      400, "InvalidParameter", "The pool has no machine " + name.asText() + "."));
       call.transaction().put(machine.withHidden(hidden -> hidden.put(PoolMachines.LEAVING, true)));
     }
     int count =

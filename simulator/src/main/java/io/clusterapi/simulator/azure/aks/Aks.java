@@ -101,7 +101,8 @@ public final class Aks implements ResourceProvider {
   private static Resource cluster(ArmCall call) {
     return ArmStore.existing(
         call.to(
-            call.id().sibling(AzureType.AKS_CLUSTER.arm(), call.id().names().getFirst()), object()));
+            call.id().sibling(AzureType.AKS_CLUSTER.arm(), call.id().names().getFirst()),
+            object()));
   }
 
   private static Resource pool(ArmCall call) {

@@ -106,17 +106,15 @@ public final class AksControls implements CloudApi {
   }
 
   private void write(String name, BiConsumer<ArmCall, Resource> act) {
-    world.write(
-        transaction -> {
-          List<Resource> found =
-              clusters.all().stream().filter(one -> one.text("name").equals(name)).toList();
-          if (found.size() != 1) {
-            throw new ArmError(
-                404, "NotFound", found.size() + " AKS clusters are named " + name + ".");
-          }
-          act.accept(ArmCall.on(found.getFirst(), transaction), found.getFirst());
-          return null;
-        });
+    world.write(transaction -> {
+      List<Resource> found =
+          clusters.all().stream().filter(one -> one.text("name").equals(name)).toList();
+      if (found.size() != 1) {
+        throw new ArmError(404, "NotFound", found.size() + " AKS clusters are named " + name + ".");
+      }
+      act.accept(ArmCall.on(found.getFirst(), transaction), found.getFirst());
+      return null;
+    });
   }
 
   /** A signed request is for a bucket of this name. */

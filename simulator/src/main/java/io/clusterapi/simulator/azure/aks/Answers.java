@@ -104,9 +104,8 @@ final class Answers {
 
   private static ObjectNode upgrades(Release running, String system, List<Release> offered) {
     ObjectNode shown = object("kubernetesVersion", running.toString(), "osType", system);
-    offered.forEach(
-        one ->
-            Documents.list(shown, "upgrades").addObject().put("kubernetesVersion", one.toString()));
+    offered.forEach(one ->
+        Documents.list(shown, "upgrades").addObject().put("kubernetesVersion", one.toString()));
     return shown;
   }
 

@@ -44,13 +44,12 @@ record Capacity(Faults faults, ArmCall call, Resource cluster) {
     Sizes.Size size =
         Sizes.find(name)
             .filter(found -> !found.keptFrom(subscription).contains(""))
-            .orElseThrow(
-                () ->
-                    ArmError.flat(
-                        400,
-                        "BadRequest",
-                        "The VM size of %s is not allowed in your subscription in location '%s'."
-                            .formatted(name, region)));
+            .orElseThrow(() ->
+                ArmError.flat(
+                    400,
+                    "BadRequest",
+                    "The VM size of %s is not allowed in your subscription in location '%s'."
+                        .formatted(name, region)));
     require(
         !PoolDocument.isSystem(pool) || (size.cpus() >= 2 && size.memoryGb() >= 4),
         "SystemPoolSkuTooLow",
@@ -77,23 +76,20 @@ record Capacity(Faults faults, ArmCall call, Resource cluster) {
             List.of(cluster.text("location")));
     Map<String, Long> had = before.isEmpty() ? Map.of() : SubscriptionLimits.coresOf(before);
     SubscriptionLimits.coresOf(pool)
-        .forEach(
-            (quota, cores) -> {
-              long more = cores - had.getOrDefault(quota, 0L);
-              OptionalInt limit = faults.quota(quota);
-              if (more > 0 && limit.isPresent()) {
-                long left =
-                    limit.getAsInt()
-                        - new SubscriptionLimits(faults, call.view(), usages)
-                            .countCores()
-                            .get(quota);
-                require(
-                    more <= left,
-                    "ErrCode_InsufficientVCPUQuota",
-                    "Insufficient vcpu quota requested %d, remaining %d for %s for region %s."
-                        .formatted(more, left, quota, usages.name()));
-              }
-            });
+        .forEach((quota, cores) -> {
+          long more = cores - had.getOrDefault(quota, 0L);
+          OptionalInt limit = faults.quota(quota);
+          if (more > 0 && limit.isPresent()) {
+            long left =
+                limit.getAsInt()
+                    - new SubscriptionLimits(faults, call.view(), usages).countCores().get(quota);
+            require(
+                more <= left,
+                "ErrCode_InsufficientVCPUQuota",
+                "Insufficient vcpu quota requested %d, remaining %d for %s for region %s."
+                    .formatted(more, left, quota, usages.name()));
+          }
+        });
   }
 
   private void checkSubnet(JsonNode pool, String field) {
@@ -117,12 +113,11 @@ record Capacity(Faults faults, ArmCall call, Resource cluster) {
                     .filter(other -> !other.id().equals(call.id().key()))
                     .map(Fields::of))
             .filter(one -> one.path(field).asText().equalsIgnoreCase(id))
-            .mapToLong(
-                one ->
-                    one.path("count").asLong()
-                        * (NetworkProfile.isFlat(network) && !one.has("podSubnetID")
-                            ? one.path("maxPods").asInt()
-                            : 1))
+            .mapToLong(one ->
+                one.path("count").asLong()
+                    * (NetworkProfile.isFlat(network) && !one.has("podSubnetID")
+                        ? one.path("maxPods").asInt()
+                        : 1))
             .sum();
     long available = (1L << (range.bits() - range.length())) - RESERVED_ADDRESSES;
     require(

@@ -69,21 +69,20 @@ final class Hosting {
 
   // Under the world's lock, so that a later state or the deletion is never overtaken.
   void follow(Resource resource) {
-    world.read(
-        view -> {
-          ArmCall call = ArmCall.on(resource, view);
-          Optional<Resource> present =
-              view.find(resource.key()).filter(found -> found.sequence() == resource.sequence());
-          if (call.id().is(AzureType.AKS_CLUSTER.arm())) {
-            present
-                .filter(Hosting::isServed)
-                .ifPresentOrElse(this::serve, () -> registry.unhost(endpoint(resource)));
-          } else {
-            present.ifPresentOrElse(
-                machine -> run(call, machine), () -> registry.destroy(resource.secret("vmId")));
-          }
-          return null;
-        });
+    world.read(view -> {
+      ArmCall call = ArmCall.on(resource, view);
+      Optional<Resource> present =
+          view.find(resource.key()).filter(found -> found.sequence() == resource.sequence());
+      if (call.id().is(AzureType.AKS_CLUSTER.arm())) {
+        present
+            .filter(Hosting::isServed)
+            .ifPresentOrElse(this::serve, () -> registry.unhost(endpoint(resource)));
+      } else {
+        present.ifPresentOrElse(
+            machine -> run(call, machine), () -> registry.destroy(resource.secret("vmId")));
+      }
+      return null;
+    });
   }
 
   private void serve(Resource cluster) {

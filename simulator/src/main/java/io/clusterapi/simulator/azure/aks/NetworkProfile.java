@@ -151,14 +151,13 @@ final class NetworkProfile {
         count >= 1 && count <= 100 && ipv6 >= 0 && ipv6 <= 100, "managedOutboundIPs.count");
     return arrayOf(
         IntStream.range(0, count + ipv6)
-            .mapToObj(
-                number ->
-                    object(
-                        "id",
-                        nodeGroup
-                            + "/providers/Microsoft.Network/publicIPAddresses/"
-                            + Fields.guid(nodeGroup + number)
-                            + (number < count ? "" : "-ipv6")))
+            .mapToObj(number ->
+                object(
+                    "id",
+                    nodeGroup
+                        + "/providers/Microsoft.Network/publicIPAddresses/"
+                        + Fields.guid(nodeGroup + number)
+                        + (number < count ? "" : "-ipv6")))
             .toList());
   }
 }

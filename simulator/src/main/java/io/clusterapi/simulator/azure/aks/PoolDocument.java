@@ -168,13 +168,12 @@ final class PoolDocument {
     }
     pool.path("nodeLabels")
         .fieldNames()
-        .forEachRemaining(
-            key ->
-                require(
-                    key.equals(SPOT_LABEL)
-                        || !key.matches("agentpool|kubernetes\\.(azure\\.com|io)/.*"),
-                    "InvalidNodeLabelKey",
-                    "AKS reserves the label " + key + "."));
+        .forEachRemaining(key ->
+            require(
+                key.equals(SPOT_LABEL)
+                    || !key.matches("agentpool|kubernetes\\.(azure\\.com|io)/.*"),
+                "InvalidNodeLabelKey",
+                "AKS reserves the label " + key + "."));
   }
 
   /** A sent count takes effect with autoscaling too, and so undoes the autoscaler's work. */

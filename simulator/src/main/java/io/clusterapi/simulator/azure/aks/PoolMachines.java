@@ -60,11 +60,9 @@ final class PoolMachines {
       all.stream().skip((long) count + surge).forEach(one -> remove(call, one));
       outdated.stream()
           .limit(Math.max(1, surge))
-          .forEach(
-              one ->
-                  hosting.follow(
-                      call,
-                      call.transaction().put(one.withHidden(hidden -> install(hidden, pool)))));
+          .forEach(one ->
+              hosting.follow(
+                  call, call.transaction().put(one.withHidden(hidden -> install(hidden, pool)))));
     }
     if (outdated.isEmpty()) {
       all.stream().limit(count).forEach(one -> hosting.follow(call, one));

@@ -103,11 +103,10 @@ record Release(int minor, int patch) {
           "capabilities", object("supportPlan", array("KubernetesOfficial", "AKSLongTermSupport")));
       ObjectNode patches = entry.putObject("patchVersions");
       between(minor, minor)
-          .forEach(
-              one ->
-                  patches.set(
-                      one.toString(),
-                      object("upgrades", one.upgrades().stream().map(Release::toString).toList())));
+          .forEach(one ->
+              patches.set(
+                  one.toString(),
+                  object("upgrades", one.upgrades().stream().map(Release::toString).toList())));
     }
     return object("values", values);
   }

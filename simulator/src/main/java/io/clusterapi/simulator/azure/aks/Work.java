@@ -104,9 +104,8 @@ final class Work {
         object("code", "NotLatestOperation", "message", "A later operation has begun.");
     call.view()
         .find(call.scope(), Operations.TYPE, operation)
-        .ifPresent(
-            found ->
-                call.transaction().put(found.with(shown -> shown.putIfAbsent("error", error))));
+        .ifPresent(found ->
+            call.transaction().put(found.with(shown -> shown.putIfAbsent("error", error))));
   }
 
   static void include(ArmCall call, Resource resource, String state, String operation) {
@@ -150,11 +149,10 @@ final class Work {
   }
 
   private void write(ArmId id, Consumer<ArmCall> act) {
-    world.write(
-        transaction -> {
-          act.accept(new ArmCall(id, object(), "", false, transaction));
-          return null;
-        });
+    world.write(transaction -> {
+      act.accept(new ArmCall(id, object(), "", false, transaction));
+      return null;
+    });
   }
 
   /** The resources of an operation, its owner first. */

@@ -74,17 +74,16 @@ final class Aggregator implements AutoCloseable {
     request.pause();
     boolean upgrade = "websocket".equalsIgnoreCase(request.getHeader("Upgrade"));
     call(apiService, request.method(), request.uri(), user)
-        .onSuccess(
-            call -> {
-              request.headers().forEach(header -> pass(header, call, upgrade));
-              request.response().closeHandler(_ -> call.reset());
-              // A connection that ends early fails the answer; the client sees that.
-              call.exceptionHandler(_ -> {});
-              boolean empty = request.method().equals(HttpMethod.GET);
-              (upgrade ? call.connect() : empty ? call.send() : call.send(request))
-                  .onSuccess(answer -> answer(request, answer, upgrade))
-                  .onFailure(failed -> unavailable(request, failed));
-            })
+        .onSuccess(call -> {
+          request.headers().forEach(header -> pass(header, call, upgrade));
+          request.response().closeHandler(_ -> call.reset());
+          // A connection that ends early fails the answer; the client sees that.
+          call.exceptionHandler(_ -> {});
+          boolean empty = request.method().equals(HttpMethod.GET);
+          (upgrade ? call.connect() : empty ? call.send() : call.send(request))
+              .onSuccess(answer -> answer(request, answer, upgrade))
+              .onFailure(failed -> unavailable(request, failed));
+        })
         .onFailure(failed -> unavailable(request, failed));
   }
 
@@ -111,12 +110,11 @@ final class Aggregator implements AutoCloseable {
       NetSocket server = answer.netSocket().pause();
       request
           .toNetSocket()
-          .onSuccess(
-              client -> {
-                server.pipeTo(client);
-                client.pipeTo(server);
-                server.resume();
-              })
+          .onSuccess(client -> {
+            server.pipeTo(client);
+            client.pipeTo(server);
+            server.resume();
+          })
           .onFailure(_ -> server.close());
       return;
     }
@@ -149,16 +147,14 @@ final class Aggregator implements AutoCloseable {
     User self = new User("system:kube-aggregator", Set.of("system:masters"));
     return call(apiService, HttpMethod.GET, path, self)
         .compose(HttpClientRequest::send)
-        .compose(
-            answer ->
-                answer
-                    .body()
-                    .compose(
-                        _ ->
-                            answer.statusCode() / 100 == 2
-                                ? Future.succeededFuture()
-                                : Future.failedFuture(
-                                    "bad status from " + path + ": " + answer.statusCode())));
+        .compose(answer ->
+            answer
+                .body()
+                .compose(_ ->
+                    answer.statusCode() / 100 == 2
+                        ? Future.succeededFuture()
+                        : Future.failedFuture(
+                            "bad status from " + path + ": " + answer.statusCode())));
   }
 
   private Future<HttpClientRequest> call(
@@ -187,17 +183,16 @@ final class Aggregator implements AutoCloseable {
             .setServer(ready.get(ThreadLocalRandom.current().nextInt(ready.size())));
     return client(apiService)
         .request(options)
-        .onSuccess(
-            request -> {
-              MultiMap headers = request.headers();
-              headers.set("X-Remote-User", user.name());
-              if (!user.uid().isEmpty()) {
-                headers.set("X-Remote-Uid", user.uid());
-              }
-              headers.set("X-Remote-Group", user.groups());
-              user.extra()
-                  .forEach((key, values) -> headers.set("X-Remote-Extra-" + escaped(key), values));
-            });
+        .onSuccess(request -> {
+          MultiMap headers = request.headers();
+          headers.set("X-Remote-User", user.name());
+          if (!user.uid().isEmpty()) {
+            headers.set("X-Remote-Uid", user.uid());
+          }
+          headers.set("X-Remote-Group", user.groups());
+          user.extra()
+              .forEach((key, values) -> headers.set("X-Remote-Extra-" + escaped(key), values));
+        });
   }
 
   private static String escaped(String key) {
@@ -223,12 +218,11 @@ final class Aggregator implements AutoCloseable {
             Buffer pem = Buffer.buffer(Base64.getMimeDecoder().decode(authority));
             options.setTrustOptions(new PemTrustOptions().addCertValue(pem));
           }
-          identity.ifPresent(
-              own ->
-                  options.setKeyCertOptions(
-                      new PemKeyCertOptions()
-                          .addCertValue(Buffer.buffer(own.certificate()))
-                          .addKeyValue(Buffer.buffer(own.key()))));
+          identity.ifPresent(own ->
+              options.setKeyCertOptions(
+                  new PemKeyCertOptions()
+                      .addCertValue(Buffer.buffer(own.certificate()))
+                      .addKeyValue(Buffer.buffer(own.key()))));
           return vertx.createHttpClient(options);
         });
   }

@@ -303,22 +303,20 @@ public final class ApiServer implements Handler<HttpServerRequest>, AutoCloseabl
   private static void withBody(Call call, Consumer<Buffer> action) {
     HttpServerRequest request = call.http();
     Buffer body = Buffer.buffer();
-    request.handler(
-        part -> {
-          if (body.length() <= MAX_BODY) {
-            body.appendBuffer(part);
-          }
-        });
-    request.endHandler(
-        _ ->
-            guarded(
-                request,
-                () -> {
-                  if (body.length() > MAX_BODY) {
-                    throw ApiException.tooLarge(MAX_BODY);
-                  }
-                  action.accept(body);
-                }));
+    request.handler(part -> {
+      if (body.length() <= MAX_BODY) {
+        body.appendBuffer(part);
+      }
+    });
+    request.endHandler(_ ->
+        guarded(
+            request,
+            () -> {
+              if (body.length() > MAX_BODY) {
+                throw ApiException.tooLarge(MAX_BODY);
+              }
+              action.accept(body);
+            }));
   }
 
   @Override

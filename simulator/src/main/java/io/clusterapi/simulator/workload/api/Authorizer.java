@@ -113,20 +113,19 @@ final class Authorizer {
 
   private static boolean bound(JsonNode binding, User user) {
     return Json.stream(binding.path("subjects"))
-        .anyMatch(
-            subject ->
-                switch (subject.path("kind").asText()) {
-                  case "User" -> subject.path("name").asText().equals(user.name());
-                  case "Group" -> user.groups().contains(subject.path("name").asText());
-                  case "ServiceAccount" ->
-                      user.name()
-                          .equals(
-                              "system:serviceaccount:"
-                                  + subject.path("namespace").asText()
-                                  + ":"
-                                  + subject.path("name").asText());
-                  default -> false;
-                });
+        .anyMatch(subject ->
+            switch (subject.path("kind").asText()) {
+              case "User" -> subject.path("name").asText().equals(user.name());
+              case "Group" -> user.groups().contains(subject.path("name").asText());
+              case "ServiceAccount" ->
+                  user.name()
+                      .equals(
+                          "system:serviceaccount:"
+                              + subject.path("namespace").asText()
+                              + ":"
+                              + subject.path("name").asText());
+              default -> false;
+            });
   }
 
   private boolean roleHas(JsonNode reference, String namespace, Predicate<JsonNode> wanted) {
@@ -153,10 +152,9 @@ final class Authorizer {
         own,
         store.list(GROUP, "clusterroles", null).stream()
             .<JsonNode>map(StoredObject::node)
-            .filter(
-                other ->
-                    Json.stream(selectors)
-                        .anyMatch(one -> Selectors.matches(one, other.at("/metadata/labels"))))
+            .filter(other ->
+                Json.stream(selectors)
+                    .anyMatch(one -> Selectors.matches(one, other.at("/metadata/labels"))))
             .flatMap(other -> rules(other, depth + 1)));
   }
 }

@@ -49,20 +49,18 @@ final class Availability implements AutoCloseable {
 
   private void checkLater() {
     if (!closed && queued.compareAndSet(false, true)) {
-      vertx.runOnContext(
-          _ -> {
-            queued.set(false);
-            List<JsonNode> all = aggregator.all();
-            Future.join(all.stream().map(this::check).toList())
-                .onComplete(
-                    checked -> {
-                      vertx.cancelTimer(timer);
-                      if (!closed && !all.isEmpty()) {
-                        long wait = checked.succeeded() ? AGAIN_MILLIS : REFUSED_MILLIS;
-                        timer = vertx.setTimer(wait, _ -> checkLater());
-                      }
-                    });
-          });
+      vertx.runOnContext(_ -> {
+        queued.set(false);
+        List<JsonNode> all = aggregator.all();
+        Future.join(all.stream().map(this::check).toList())
+            .onComplete(checked -> {
+              vertx.cancelTimer(timer);
+              if (!closed && !all.isEmpty()) {
+                long wait = checked.succeeded() ? AGAIN_MILLIS : REFUSED_MILLIS;
+                timer = vertx.setTimer(wait, _ -> checkLater());
+              }
+            });
+      });
     }
   }
 
@@ -70,25 +68,19 @@ final class Availability implements AutoCloseable {
     return aggregator
         .check(apiService)
         .onSuccess(_ -> note(apiService, true, "Passed", "all checks passed"))
-        .onFailure(
-            failed ->
-                note(
-                    apiService,
-                    false,
-                    "FailedDiscoveryCheck",
-                    String.valueOf(failed.getMessage())));
+        .onFailure(failed ->
+            note(apiService, false, "FailedDiscoveryCheck", String.valueOf(failed.getMessage())));
   }
 
   private void note(JsonNode apiService, boolean available, String reason, String message) {
     String name = apiService.at("/metadata/name").asText();
     ObjectKey key = ObjectKey.of("apiregistration.k8s.io", "apiservices", "", name);
-    store.exclusively(
-        () -> {
-          if (!closed) {
-            store.get(key).ifPresent(kept -> put(key, kept.node(), available, reason, message));
-          }
-          return null;
-        });
+    store.exclusively(() -> {
+      if (!closed) {
+        store.get(key).ifPresent(kept -> put(key, kept.node(), available, reason, message));
+      }
+      return null;
+    });
   }
 
   private void put(

@@ -86,13 +86,11 @@ final class Deletion {
         && store
             .get(ObjectKey.core("nodes", "", node))
             .map(StoredObject::node)
-            .filter(
-                found ->
-                    Json.stream(found.path("status").path("conditions"))
-                        .anyMatch(
-                            condition ->
-                                condition.path("type").asText().equals("Ready")
-                                    && condition.path("status").asText().equals("Unknown")))
+            .filter(found ->
+                Json.stream(found.path("status").path("conditions"))
+                    .anyMatch(condition ->
+                        condition.path("type").asText().equals("Ready")
+                            && condition.path("status").asText().equals("Unknown")))
             .isPresent();
   }
 

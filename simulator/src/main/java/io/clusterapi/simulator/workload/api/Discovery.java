@@ -53,11 +53,10 @@ final class Discovery {
     aggregator.all().stream()
         .map(service -> service.path("spec"))
         .sorted(Comparator.comparing((JsonNode spec) -> -spec.path("versionPriority").asInt()))
-        .forEach(
-            spec ->
-                versions
-                    .computeIfAbsent(spec.path("group").asText(), _ -> new LinkedHashSet<>())
-                    .add(spec.path("version").asText()));
+        .forEach(spec ->
+            versions
+                .computeIfAbsent(spec.path("group").asText(), _ -> new LinkedHashSet<>())
+                .add(spec.path("version").asText()));
     for (ResourceType type : all()) {
       if (!type.group().isEmpty()) {
         versions.computeIfAbsent(type.group(), _ -> new LinkedHashSet<>()).add(type.version());
@@ -158,13 +157,12 @@ final class Discovery {
     ObjectNode paths = index.putObject("paths");
     paths.putObject("api/v1").put("serverRelativeURL", "/openapi/v3/api/v1");
     versionsByGroup()
-        .forEach(
-            (group, versions) -> {
-              for (String version : versions) {
-                String path = "apis/" + group + "/" + version;
-                paths.putObject(path).put("serverRelativeURL", "/openapi/v3/" + path);
-              }
-            });
+        .forEach((group, versions) -> {
+          for (String version : versions) {
+            String path = "apis/" + group + "/" + version;
+            paths.putObject(path).put("serverRelativeURL", "/openapi/v3/" + path);
+          }
+        });
     return index;
   }
 

@@ -21,20 +21,19 @@ final class Evictions {
 
   void evict(Call call, ObjectNode eviction) {
     DeleteOptions options = DeleteOptions.of(eviction.path("deleteOptions"), "");
-    store.exclusively(
-        () -> {
-          StoredObject stored =
-              store
-                  .get(ObjectKey.core("pods", call.namespace(), call.name()))
-                  .orElseThrow(() -> ApiException.notFound(call.type(), call.name()));
-          ObjectNode pod = stored.node();
-          options.check(call, pod);
-          checkBudgets(call, pod);
-          if (!call.dryRun()) {
-            operations.evict(call, stored, options);
-          }
-          return null;
-        });
+    store.exclusively(() -> {
+      StoredObject stored =
+          store
+              .get(ObjectKey.core("pods", call.namespace(), call.name()))
+              .orElseThrow(() -> ApiException.notFound(call.type(), call.name()));
+      ObjectNode pod = stored.node();
+      options.check(call, pod);
+      checkBudgets(call, pod);
+      if (!call.dryRun()) {
+        operations.evict(call, stored, options);
+      }
+      return null;
+    });
     ObjectNode status = Json.object().put("kind", "Status").put("apiVersion", "v1");
     status.putObject("metadata");
     call.answer(201, status.put("status", "Success").put("code", 201));

@@ -30,10 +30,8 @@ final class PodLogs {
     cluster
         .podLog(pod, container, call.flag("previous"))
         .onSuccess(log -> answer(call, pod, log))
-        .onFailure(
-            failed ->
-                call.answer(
-                    500, ApiException.storage("the log cannot be read: " + failed).status()));
+        .onFailure(failed ->
+            call.answer(500, ApiException.storage("the log cannot be read: " + failed).status()));
   }
 
   private void answer(Call call, ObjectNode pod, Optional<Path> log) {
@@ -50,15 +48,14 @@ final class PodLogs {
     Tail tail = new Tail(log.get());
     vertx
         .executeBlocking(() -> tail.last(lines.isEmpty() ? -1 : Integer.parseInt(lines)), false)
-        .onSuccess(
-            text -> {
-              response.write(text);
-              if (call.flag("follow")) {
-                follow(pod, tail, response);
-              } else {
-                response.end();
-              }
-            })
+        .onSuccess(text -> {
+          response.write(text);
+          if (call.flag("follow")) {
+            follow(pod, tail, response);
+          } else {
+            response.end();
+          }
+        })
         .onFailure(_ -> response.reset());
   }
 
@@ -73,17 +70,16 @@ final class PodLogs {
           vertx
               .executeBlocking(tail::more, false)
               .onFailure(_ -> response.end())
-              .onSuccess(
-                  text -> {
-                    if (text.length() > 0) {
-                      response.write(text);
-                    }
-                    if (runs) {
-                      follow(pod, tail, response);
-                    } else {
-                      response.end();
-                    }
-                  });
+              .onSuccess(text -> {
+                if (text.length() > 0) {
+                  response.write(text);
+                }
+                if (runs) {
+                  follow(pod, tail, response);
+                } else {
+                  response.end();
+                }
+              });
         });
   }
 

@@ -83,14 +83,13 @@ final class PodSecurity {
     for (JsonNode volume : spec.path("volumes")) {
       volume
           .fieldNames()
-          .forEachRemaining(
-              type -> {
-                if (!VOLUMES.contains(type) && !type.equals("hostPath")) {
-                  violations.add(
-                      "restricted volume types (volume \"%s\" uses restricted volume type \"%s\")"
-                          .formatted(volume.path("name").asText(), type));
-                }
-              });
+          .forEachRemaining(type -> {
+            if (!VOLUMES.contains(type) && !type.equals("hostPath")) {
+              violations.add(
+                  "restricted volume types (volume \"%s\" uses restricted volume type \"%s\")"
+                      .formatted(volume.path("name").asText(), type));
+            }
+          });
     }
   }
 

@@ -46,15 +46,14 @@ final class PortForward {
     int port = Integer.parseInt(ports);
     call.http()
         .toWebSocket()
-        .onSuccess(
-            socket -> {
-              socket.pause();
-              cluster
-                  .podPort(call.namespace(), call.name(), port)
-                  .compose(client::connect)
-                  .onSuccess(target -> join(socket, target, port))
-                  .onFailure(failed -> refuse(socket, port, failed));
-            });
+        .onSuccess(socket -> {
+          socket.pause();
+          cluster
+              .podPort(call.namespace(), call.name(), port)
+              .compose(client::connect)
+              .onSuccess(target -> join(socket, target, port))
+              .onFailure(failed -> refuse(socket, port, failed));
+        });
   }
 
   private static void refuse(ServerWebSocket socket, int port, Throwable failed) {
@@ -81,37 +80,34 @@ final class PortForward {
       return;
     }
     greet(socket, port);
-    socket.binaryMessageHandler(
-        message -> {
-          if (message.length() > 1 && message.getByte(0) == DATA) {
-            target.write(message.getBuffer(1, message.length()));
-            if (target.writeQueueFull()) {
-              socket.pause();
-              target.drainHandler(_ -> socket.resume());
-            }
-          }
-        });
-    target.handler(
-        bytes -> {
-          if (socket.isClosed()) {
-            target.close();
-            return;
-          }
-          for (int at = 0; at < bytes.length(); at += MAX_DATA) {
-            int length = Math.min(MAX_DATA, bytes.length() - at);
-            socket.writeBinaryMessage(message(DATA).appendBuffer(bytes, at, length));
-          }
-          if (socket.writeQueueFull()) {
-            target.pause();
-            socket.drainHandler(_ -> target.resume());
-          }
-        });
-    target.closeHandler(
-        _ -> {
-          if (!socket.isClosed()) {
-            socket.close();
-          }
-        });
+    socket.binaryMessageHandler(message -> {
+      if (message.length() > 1 && message.getByte(0) == DATA) {
+        target.write(message.getBuffer(1, message.length()));
+        if (target.writeQueueFull()) {
+          socket.pause();
+          target.drainHandler(_ -> socket.resume());
+        }
+      }
+    });
+    target.handler(bytes -> {
+      if (socket.isClosed()) {
+        target.close();
+        return;
+      }
+      for (int at = 0; at < bytes.length(); at += MAX_DATA) {
+        int length = Math.min(MAX_DATA, bytes.length() - at);
+        socket.writeBinaryMessage(message(DATA).appendBuffer(bytes, at, length));
+      }
+      if (socket.writeQueueFull()) {
+        target.pause();
+        socket.drainHandler(_ -> target.resume());
+      }
+    });
+    target.closeHandler(_ -> {
+      if (!socket.isClosed()) {
+        socket.close();
+      }
+    });
     target.exceptionHandler(_ -> target.close());
     socket.closeHandler(_ -> target.close());
     socket.exceptionHandler(_ -> target.close());

@@ -37,20 +37,17 @@ final class RequestMetrics {
   /** Prometheus' text format. */
   String text() {
     StringBuilder text = new StringBuilder();
-    requests.forEach(
-        (type, count) -> {
-          String labels =
-              "group=\"%s\",resource=\"%s\",subresource=\"\",version=\"%s\""
-                  .formatted(type.group(), type.plural(), type.version());
-          text.append("apiserver_request_total{%s} %d\n".formatted(labels, count));
-          text.append(
-              "apiserver_requested_deprecated_apis{%s,removed_release=\"%s\"} 1\n"
-                  .formatted(labels, REMOVALS.get(type.apiVersion())));
-        });
-    calls.forEach(
-        (labels, count) ->
-            text.append(
-                "apiserver_request_duration_seconds_count{%s} %d\n".formatted(labels, count)));
+    requests.forEach((type, count) -> {
+      String labels =
+          "group=\"%s\",resource=\"%s\",subresource=\"\",version=\"%s\""
+              .formatted(type.group(), type.plural(), type.version());
+      text.append("apiserver_request_total{%s} %d\n".formatted(labels, count));
+      text.append(
+          "apiserver_requested_deprecated_apis{%s,removed_release=\"%s\"} 1\n"
+              .formatted(labels, REMOVALS.get(type.apiVersion())));
+    });
+    calls.forEach((labels, count) ->
+        text.append("apiserver_request_duration_seconds_count{%s} %d\n".formatted(labels, count)));
     return text + "process_start_time_seconds " + startedAt.getEpochSecond() + "\n";
   }
 }

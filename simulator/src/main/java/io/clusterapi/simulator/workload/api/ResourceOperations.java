@@ -145,22 +145,21 @@ final class ResourceOperations {
   }
 
   private ObjectNode create(Call call, ObjectNode object, String operation) {
-    return store.exclusively(
-        () -> {
-          ObjectNode sent = object.deepCopy();
-          ObjectKey key = admission.admitNew(call.type(), call.namespace(), object);
-          if (call.type().qualified().equals("services")) {
-            checkAddress(call, object);
-          }
-          if (store.get(key).isPresent()) {
-            throw ApiException.alreadyExists(call.type(), key.name());
-          }
-          if (call.type().status() && call.type().custom()) {
-            object.remove("status"); // status is the business of its subresource
-          }
-          owners(call).created(object, sent, call.manager(operation));
-          return call.dryRun() ? object : store.put(key, object).node();
-        });
+    return store.exclusively(() -> {
+      ObjectNode sent = object.deepCopy();
+      ObjectKey key = admission.admitNew(call.type(), call.namespace(), object);
+      if (call.type().qualified().equals("services")) {
+        checkAddress(call, object);
+      }
+      if (store.get(key).isPresent()) {
+        throw ApiException.alreadyExists(call.type(), key.name());
+      }
+      if (call.type().status() && call.type().custom()) {
+        object.remove("status"); // status is the business of its subresource
+      }
+      owners(call).created(object, sent, call.manager(operation));
+      return call.dryRun() ? object : store.put(key, object).node();
+    });
   }
 
   /** An API server does this before it looks whether the Service itself exists. */
@@ -207,15 +206,14 @@ final class ResourceOperations {
     }
     call.answer(
         200,
-        store.exclusively(
-            () -> {
-              StoredObject stored = existing(call);
-              JsonNode patched = patched(call, type, stored.node(), patch);
-              if (!(patched instanceof ObjectNode object)) {
-                throw ApiException.badRequest("the patch does not leave an object");
-              }
-              return replace(call, stored, object);
-            }));
+        store.exclusively(() -> {
+          StoredObject stored = existing(call);
+          JsonNode patched = patched(call, type, stored.node(), patch);
+          if (!(patched instanceof ObjectNode object)) {
+            throw ApiException.badRequest("the patch does not leave an object");
+          }
+          return replace(call, stored, object);
+        }));
   }
 
   /** Server-side apply: the manager's fields become what it sends, and nothing else of its. */
@@ -236,18 +234,17 @@ final class ResourceOperations {
     }
     call.answer(
         200,
-        store.exclusively(
-            () -> {
-              StoredObject stored = existing(call);
-              try {
-                ObjectNode update =
-                    owners(call)
-                        .applied(stored.node(), config, call.manager(APPLY), call.flag("force"));
-                return kept(call, stored, admitted(call, stored, update), update);
-              } catch (FieldOwners.Conflict conflict) {
-                throw ApiException.applyConflict(conflict);
-              }
-            }));
+        store.exclusively(() -> {
+          StoredObject stored = existing(call);
+          try {
+            ObjectNode update =
+                owners(call)
+                    .applied(stored.node(), config, call.manager(APPLY), call.flag("force"));
+            return kept(call, stored, admitted(call, stored, update), update);
+          } catch (FieldOwners.Conflict conflict) {
+            throw ApiException.applyConflict(conflict);
+          }
+        }));
   }
 
   private FieldOwners owners(Call call) {
@@ -312,12 +309,11 @@ final class ResourceOperations {
   void delete(Call call, Buffer body) {
     DeleteOptions options = DeleteOptions.read(call, body);
     JsonNode answer =
-        store.exclusively(
-            () -> {
-              StoredObject stored = existing(call);
-              options.check(call, stored.node());
-              return call.dryRun() ? stored.node() : deletion.delete(call.type(), stored, options);
-            });
+        store.exclusively(() -> {
+          StoredObject stored = existing(call);
+          options.check(call, stored.node());
+          return call.dryRun() ? stored.node() : deletion.delete(call.type(), stored, options);
+        });
     call.answer(200, answer);
   }
 
@@ -367,13 +363,12 @@ final class ResourceOperations {
       throw ApiException.invalid(
           call.type(), call.name(), "spec.replicas", "must be a number of at least 0");
     }
-    return store.exclusively(
-        () -> {
-          StoredObject stored = existing(call);
-          ObjectNode update = stored.node();
-          Json.child(update, "spec").put("replicas", replicas.asInt());
-          return scale(replace(call, stored, update));
-        });
+    return store.exclusively(() -> {
+      StoredObject stored = existing(call);
+      ObjectNode update = stored.node();
+      Json.child(update, "spec").put("replicas", replicas.asInt());
+      return scale(replace(call, stored, update));
+    });
   }
 
   /** Answers a TokenRequest ({@code kubectl create token}). */

@@ -39,11 +39,10 @@ final class Reviews {
 
   static Optional<ResourceType> find(RequestPath path) {
     return TYPES.stream()
-        .filter(
-            type ->
-                type.group().equals(path.group())
-                    && type.version().equals(path.version())
-                    && type.plural().equals(path.plural()))
+        .filter(type ->
+            type.group().equals(path.group())
+                && type.version().equals(path.version())
+                && type.plural().equals(path.plural()))
         .findFirst();
   }
 

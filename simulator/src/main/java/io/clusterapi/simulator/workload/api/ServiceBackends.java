@@ -36,11 +36,10 @@ public final class ServiceBackends {
     return store.list("discovery.k8s.io", "endpointslices", namespace).stream()
         .<JsonNode>map(StoredObject::node)
         .filter(slice -> slice.at("/metadata/labels").path(SERVICE_LABEL).asText().equals(name))
-        .flatMap(
-            slice ->
-                Json.stream(slice.path("ports"))
-                    .filter(one -> one.path("name").asText().equals(own.path("name").asText()))
-                    .flatMap(one -> addresses(slice, one.path("port").asInt()).stream()))
+        .flatMap(slice ->
+            Json.stream(slice.path("ports"))
+                .filter(one -> one.path("name").asText().equals(own.path("name").asText()))
+                .flatMap(one -> addresses(slice, one.path("port").asInt()).stream()))
         .toList();
   }
 

@@ -270,9 +270,8 @@ final class Tables {
     String status =
         Json.stream(node.at("/status/conditions"))
             .filter(condition -> condition.path("type").asText().equals("Ready"))
-            .map(
-                condition ->
-                    condition.path("status").asText().equals("True") ? "Ready" : "NotReady")
+            .map(condition ->
+                condition.path("status").asText().equals("True") ? "Ready" : "NotReady")
             .findFirst()
             .orElse("Unknown");
     return node.at("/spec/unschedulable").asBoolean() ? status + ",SchedulingDisabled" : status;
@@ -282,12 +281,11 @@ final class Tables {
     StringJoiner roles = new StringJoiner(",").setEmptyValue("<none>");
     node.at("/metadata/labels")
         .fieldNames()
-        .forEachRemaining(
-            label -> {
-              if (label.startsWith(ROLE_LABEL)) {
-                roles.add(label.substring(ROLE_LABEL.length()));
-              }
-            });
+        .forEachRemaining(label -> {
+          if (label.startsWith(ROLE_LABEL)) {
+            roles.add(label.substring(ROLE_LABEL.length()));
+          }
+        });
     return roles.toString();
   }
 

@@ -55,13 +55,12 @@ final class Watches {
     }
     call.http()
         .toWebSocket()
-        .onSuccess(
-            socket -> {
-              Stream stream = new Stream(call, selection, overSocket(socket));
-              socket.closeHandler(_ -> stream.stop());
-              socket.exceptionHandler(_ -> stream.stop());
-              stream.start();
-            });
+        .onSuccess(socket -> {
+          Stream stream = new Stream(call, selection, overSocket(socket));
+          socket.closeHandler(_ -> stream.stop());
+          socket.exceptionHandler(_ -> stream.stop());
+          stream.start();
+        });
   }
 
   private static Sink overHttp(HttpServerResponse response) {
@@ -203,14 +202,13 @@ final class Watches {
     private void timeOut() {
       synchronized (store) {
         long revision = store.revision();
-        context.runOnContext(
-            _ -> {
-              if (call.flag("allowWatchBookmarks")) {
-                bookmark(revision, false);
-              }
-              stop();
-              sink.end();
-            });
+        context.runOnContext(_ -> {
+          if (call.flag("allowWatchBookmarks")) {
+            bookmark(revision, false);
+          }
+          stop();
+          sink.end();
+        });
       }
     }
 

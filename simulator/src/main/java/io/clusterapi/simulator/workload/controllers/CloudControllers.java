@@ -69,9 +69,8 @@ record CloudControllers(boolean managerRuns, boolean managesNodes, Set<String> n
   /** The images and the first words of the commands. */
   private static String programs(JsonNode workload) {
     return containers(workload)
-        .map(
-            container ->
-                container.path("image").asText() + " " + container.at("/command/0").asText())
+        .map(container ->
+            container.path("image").asText() + " " + container.at("/command/0").asText())
         .collect(Collectors.joining(" "));
   }
 
@@ -85,10 +84,9 @@ record CloudControllers(boolean managerRuns, boolean managesNodes, Set<String> n
 
   private static Stream<String> arguments(JsonNode workload) {
     return containers(workload)
-        .flatMap(
-            container ->
-                Stream.concat(
-                    Json.stream(container.path("command")), Json.stream(container.path("args"))))
+        .flatMap(container ->
+            Stream.concat(
+                Json.stream(container.path("command")), Json.stream(container.path("args"))))
         .map(JsonNode::asText);
   }
 

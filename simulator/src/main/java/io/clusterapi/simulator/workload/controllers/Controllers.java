@@ -104,31 +104,30 @@ public final class Controllers {
   public void reconcile(Map<String, NodeHost> hosts) {
     writer
         .store()
-        .exclusively(
-            () -> {
-              for (String node : List.copyOf(changedHosts)) {
-                changedHosts.remove(node);
-                next.addNode(node);
-              }
-              // Jobs depend on the time. A cluster that runs processes is small.
-              if (processes) {
-                next.addEverything();
-              }
-              long refusals = writer.countRefusals();
-              boolean whole = false;
-              try {
-                for (int pass = 0; pass < MAX_PASSES && !next.isEmpty(); pass++) {
-                  pass(hosts);
-                }
-                whole = refusals == writer.countRefusals();
-              } finally {
-                present = new Changes();
-                if (!whole) {
-                  next.addEverything();
-                }
-              }
-              return null;
-            });
+        .exclusively(() -> {
+          for (String node : List.copyOf(changedHosts)) {
+            changedHosts.remove(node);
+            next.addNode(node);
+          }
+          // Jobs depend on the time. A cluster that runs processes is small.
+          if (processes) {
+            next.addEverything();
+          }
+          long refusals = writer.countRefusals();
+          boolean whole = false;
+          try {
+            for (int pass = 0; pass < MAX_PASSES && !next.isEmpty(); pass++) {
+              pass(hosts);
+            }
+            whole = refusals == writer.countRefusals();
+          } finally {
+            present = new Changes();
+            if (!whole) {
+              next.addEverything();
+            }
+          }
+          return null;
+        });
   }
 
   private void pass(Map<String, NodeHost> hosts) {

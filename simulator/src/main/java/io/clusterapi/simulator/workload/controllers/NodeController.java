@@ -122,10 +122,9 @@ final class NodeController {
     ArrayNode taints = Json.items(Json.child(node, "spec"), "taints");
     boolean present =
         Json.stream(taints)
-            .anyMatch(
-                taint ->
-                    taint.path("key").asText().equals(key)
-                        && taint.path("effect").asText().equals(effect));
+            .anyMatch(taint ->
+                taint.path("key").asText().equals(key)
+                    && taint.path("effect").asText().equals(effect));
     if (!present) {
       taints.addObject().put("key", key).put("effect", effect);
     }

@@ -42,30 +42,27 @@ final class Placement {
                 + "/nodeSelectorTerms");
     return terms.isEmpty()
         || Json.stream(terms)
-            .anyMatch(
-                term ->
-                    Selectors.matchesExpressions(term.path("matchExpressions"), labels)
-                        && matchesName(term.path("matchFields"), node));
+            .anyMatch(term ->
+                Selectors.matchesExpressions(term.path("matchExpressions"), labels)
+                    && matchesName(term.path("matchFields"), node));
   }
 
   private static boolean matchesName(JsonNode fields, JsonNode node) {
     String name = node.at("/metadata/name").asText();
     return Json.stream(fields)
-        .allMatch(
-            field ->
-                field.path("operator").asText().equals("In")
-                    && Json.stream(field.path("values")).anyMatch(v -> v.asText().equals(name)));
+        .allMatch(field ->
+            field.path("operator").asText().equals("In")
+                && Json.stream(field.path("values")).anyMatch(v -> v.asText().equals(name)));
   }
 
   /** Whether no taint keeps the pod away. */
   static boolean tolerates(JsonNode podSpec, JsonNode node, boolean daemon) {
     return Json.stream(node.at("/spec/taints"))
         .filter(taint -> !taint.path("effect").asText().equals("PreferNoSchedule"))
-        .allMatch(
-            taint ->
-                daemon && DAEMON_TOLERATED.contains(taint.path("key").asText())
-                    || Json.stream(podSpec.path("tolerations"))
-                        .anyMatch(toleration -> tolerates(toleration, taint)));
+        .allMatch(taint ->
+            daemon && DAEMON_TOLERATED.contains(taint.path("key").asText())
+                || Json.stream(podSpec.path("tolerations"))
+                    .anyMatch(toleration -> tolerates(toleration, taint)));
   }
 
   private static boolean tolerates(JsonNode toleration, JsonNode taint) {
@@ -96,11 +93,10 @@ final class Placement {
         nodes
             .apply(other.at("/spec/nodeName").asText())
             .map(node -> node.at("/metadata/labels"))
-            .ifPresent(
-                labels ->
-                    keys.stream()
-                        .filter(labels::has)
-                        .forEach(key -> domains.add(Map.entry(key, labels.get(key)))));
+            .ifPresent(labels ->
+                keys.stream()
+                    .filter(labels::has)
+                    .forEach(key -> domains.add(Map.entry(key, labels.get(key)))));
       }
     }
     return node -> node.at("/metadata/labels").properties().stream().anyMatch(domains::contains);
@@ -110,11 +106,10 @@ final class Placement {
   private static Stream<String> topologyKeys(JsonNode pod, JsonNode other) {
     JsonNode namespace = other.at("/metadata/namespace");
     return Json.stream(pod.at(PodSummary.ANTI_AFFINITY))
-        .filter(
-            term ->
-                term.path("namespaces").isEmpty()
-                    ? namespace.equals(pod.at("/metadata/namespace"))
-                    : Json.stream(term.path("namespaces")).anyMatch(namespace::equals))
+        .filter(term ->
+            term.path("namespaces").isEmpty()
+                ? namespace.equals(pod.at("/metadata/namespace"))
+                : Json.stream(term.path("namespaces")).anyMatch(namespace::equals))
         .filter(term -> term.hasNonNull("labelSelector"))
         .filter(term -> Selectors.matches(term.path("labelSelector"), other.at("/metadata/labels")))
         .map(term -> term.path("topologyKey").asText());
@@ -122,10 +117,9 @@ final class Placement {
 
   static boolean ready(JsonNode node) {
     return Json.stream(node.at("/status/conditions"))
-        .anyMatch(
-            condition ->
-                condition.path("type").asText().equals("Ready")
-                    && condition.path("status").asText().equals("True"));
+        .anyMatch(condition ->
+            condition.path("type").asText().equals("Ready")
+                && condition.path("status").asText().equals("True"));
   }
 
   static boolean lacksNetwork(JsonNode node) {

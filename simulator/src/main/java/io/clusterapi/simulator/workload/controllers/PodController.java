@@ -135,10 +135,9 @@ final class PodController {
 
   private static boolean orphan(JsonNode pod, Set<String> controllers) {
     return Json.stream(pod.at("/metadata/ownerReferences"))
-        .anyMatch(
-            owner ->
-                CONTROLLERS.containsKey(owner.path("kind").asText())
-                    && !controllers.contains(owner.path("uid").asText()));
+        .anyMatch(owner ->
+            CONTROLLERS.containsKey(owner.path("kind").asText())
+                && !controllers.contains(owner.path("uid").asText()));
   }
 
   private void budgets(Changes changes) {

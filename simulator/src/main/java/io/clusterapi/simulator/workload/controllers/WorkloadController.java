@@ -44,10 +44,9 @@ final class WorkloadController {
     for (ObjectNode object : writer.list("apps", plural)) {
       boolean orphan =
           Json.stream(object.at("/metadata/ownerReferences"))
-              .anyMatch(
-                  owner ->
-                      owner.path("kind").asText().equals(ownerKind)
-                          && !owners.contains(owner.path("uid").asText()));
+              .anyMatch(owner ->
+                  owner.path("kind").asText().equals(ownerKind)
+                      && !owners.contains(owner.path("uid").asText()));
       if (orphan) {
         writer.remove(object, "apps", plural);
       }

@@ -50,11 +50,10 @@ public final class Writer {
   /** Creates the object unless one of its name exists. */
   public ObjectNode create(String group, String plural, String namespace, ObjectNode object) {
     ResourceType type = ResourceTypes.builtIn(group, plural);
-    return store.exclusively(
-        () -> {
-          ObjectKey key = admission.admitNew(type, namespace, object);
-          return store.get(key).orElseGet(() -> store.put(key, object)).node();
-        });
+    return store.exclusively(() -> {
+      ObjectKey key = admission.admitNew(type, namespace, object);
+      return store.get(key).orElseGet(() -> store.put(key, object)).node();
+    });
   }
 
   /**
@@ -94,19 +93,17 @@ public final class Writer {
 
   /** Applies the change to the stored object and stores it when it differs. */
   public void update(ObjectKey key, Consumer<ObjectNode> change) {
-    store.exclusively(
-        () -> {
-          get(key)
-              .ifPresent(
-                  before -> {
-                    ObjectNode after = before.deepCopy();
-                    change.accept(after);
-                    if (!after.equals(before)) {
-                      store.put(key, after);
-                    }
-                  });
-          return null;
-        });
+    store.exclusively(() -> {
+      get(key)
+          .ifPresent(before -> {
+            ObjectNode after = before.deepCopy();
+            change.accept(after);
+            if (!after.equals(before)) {
+              store.put(key, after);
+            }
+          });
+      return null;
+    });
   }
 
   /** The kubelet of this Node reports. A real one does so every ten seconds. */
@@ -120,15 +117,14 @@ public final class Writer {
         .put("leaseDurationSeconds", 40)
         .put("renewTime", time);
     ObjectKey key = ObjectKey.of("coordination.k8s.io", "leases", "kube-node-lease", node);
-    store.exclusively(
-        () -> {
-          Optional<ObjectNode> stored = get(key);
-          if (stored.isEmpty()) {
-            return create(key.group(), key.plural(), key.namespace(), lease);
-          }
-          Json.child(stored.get(), "spec").put("renewTime", time);
-          return store.put(key, stored.get());
-        });
+    store.exclusively(() -> {
+      Optional<ObjectNode> stored = get(key);
+      if (stored.isEmpty()) {
+        return create(key.group(), key.plural(), key.namespace(), lease);
+      }
+      Json.child(stored.get(), "spec").put("renewTime", time);
+      return store.put(key, stored.get());
+    });
   }
 
   /** Ends a Pod: at once, or through its kubelet when it has processes. */
@@ -191,9 +187,7 @@ public final class Writer {
   static boolean owned(JsonNode object, JsonNode owner) {
     String uid = owner.at("/metadata/uid").asText();
     return Json.stream(object.at("/metadata/ownerReferences"))
-        .anyMatch(
-            reference ->
-                reference.path("controller").asBoolean()
-                    && reference.path("uid").asText().equals(uid));
+        .anyMatch(reference ->
+            reference.path("controller").asBoolean() && reference.path("uid").asText().equals(uid));
   }
 }

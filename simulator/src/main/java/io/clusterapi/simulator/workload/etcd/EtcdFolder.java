@@ -19,9 +19,8 @@ public record EtcdFolder(EtcdDatabase database, String peerUrl) {
     return files
         .read(folder + DATABASE)
         .flatMap(file -> EtcdDatabase.read(file.content()))
-        .flatMap(
-            database ->
-                files.readText(folder + MEMBERSHIP).map(peer -> new EtcdFolder(database, peer)));
+        .flatMap(database ->
+            files.readText(folder + MEMBERSHIP).map(peer -> new EtcdFolder(database, peer)));
   }
 
   void write(MachineFiles files, String folder) {

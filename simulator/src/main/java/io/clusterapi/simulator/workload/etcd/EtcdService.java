@@ -156,20 +156,19 @@ final class EtcdService {
     server.callHandler(
         served,
         call ->
-            call.handler(
-                request -> {
-                  try {
-                    if (cluster.member(self).isEmpty()) {
-                      throw EtcdException.stopped();
-                    }
-                    answer.accept(call, request);
-                  } catch (EtcdException refused) {
-                    call.response()
-                        .status(GrpcStatus.valueOf(refused.code().number()))
-                        .statusMessage(refused.getMessage())
-                        .end();
-                  }
-                }));
+            call.handler(request -> {
+              try {
+                if (cluster.member(self).isEmpty()) {
+                  throw EtcdException.stopped();
+                }
+                answer.accept(call, request);
+              } catch (EtcdException refused) {
+                call.response()
+                    .status(GrpcStatus.valueOf(refused.code().number()))
+                    .statusMessage(refused.getMessage())
+                    .end();
+              }
+            }));
   }
 
   private ResponseHeader header() {
@@ -267,14 +266,13 @@ final class EtcdService {
     RangeResponse.Builder answer = RangeResponse.newBuilder().setHeader(header());
     cluster
         .get(request.getKey().toByteArray())
-        .ifPresent(
-            value ->
-                answer
-                    .setCount(1)
-                    .addKvs(
-                        KeyValue.newBuilder()
-                            .setKey(request.getKey())
-                            .setValue(ByteString.copyFrom(value))));
+        .ifPresent(value ->
+            answer
+                .setCount(1)
+                .addKvs(
+                    KeyValue.newBuilder()
+                        .setKey(request.getKey())
+                        .setValue(ByteString.copyFrom(value))));
     return answer.build();
   }
 }

@@ -79,9 +79,7 @@ final class SnapshotSender {
   private void send(byte[] piece) {
     storage.countSent(piece.length);
     Context context = Vertx.currentContext();
-    call.response()
-        .write(message(piece))
-        .onSuccess(_ -> context.runOnContext(_ -> sendNext()));
+    call.response().write(message(piece)).onSuccess(_ -> context.runOnContext(_ -> sendNext()));
   }
 
   private SnapshotResponse message(byte[] blob) {

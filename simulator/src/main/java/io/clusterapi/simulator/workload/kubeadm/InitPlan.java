@@ -116,22 +116,22 @@ public record InitPlan(
         .write(
             "/etc/kubernetes/manifests/etcd.yaml",
             """
-        apiVersion: v1
-        kind: Pod
-        metadata:
-          name: etcd
-          namespace: kube-system
-        spec:
-          containers:
-          - command:
-            - etcd
-            - --advertise-client-urls=%s
-            - --data-dir=%s
-            - --initial-advertise-peer-urls=%s
-            - --name=%s
-            image: %s
-            name: etcd
-        """
+            apiVersion: v1
+            kind: Pod
+            metadata:
+              name: etcd
+              namespace: kube-system
+            spec:
+              containers:
+              - command:
+                - etcd
+                - --advertise-client-urls=%s
+                - --data-dir=%s
+                - --initial-advertise-peer-urls=%s
+                - --name=%s
+                image: %s
+                name: etcd
+            """
                 .formatted(
                     local.clientUrl(),
                     dataFolder(),

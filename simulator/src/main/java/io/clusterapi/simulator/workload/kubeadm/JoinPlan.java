@@ -185,11 +185,10 @@ public record JoinPlan(
             .get(ObjectKey.core("configmaps", "kube-system", "kubeadm-config"))
             .map(StoredObject::node)
             .map(map -> map.at("/data/ClusterConfiguration").asText())
-            .orElseThrow(
-                () ->
-                    new KubeadmException(
-                        "error execution phase preflight: unable to fetch the kubeadm-config"
-                            + " ConfigMap: configmaps \"kubeadm-config\" not found"));
+            .orElseThrow(() ->
+                new KubeadmException(
+                    "error execution phase preflight: unable to fetch the kubeadm-config"
+                        + " ConfigMap: configmaps \"kubeadm-config\" not found"));
     try {
       return ConfigDocuments.uploaded(Json.read(text.getBytes(StandardCharsets.UTF_8), true));
     } catch (IOException _) {

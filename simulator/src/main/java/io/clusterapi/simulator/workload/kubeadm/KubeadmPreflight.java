@@ -29,14 +29,13 @@ final class KubeadmPreflight {
         machine
             .files()
             .readText(path)
-            .orElseThrow(
-                () ->
-                    new KubeadmException(
-                        "unable to read config from \""
-                            + path
-                            + "\": open "
-                            + path
-                            + ": no such file or directory"));
+            .orElseThrow(() ->
+                new KubeadmException(
+                    "unable to read config from \""
+                        + path
+                        + "\": open "
+                        + path
+                        + ": no such file or directory"));
     return ConfigDocuments.read(path, text, minor);
   }
 

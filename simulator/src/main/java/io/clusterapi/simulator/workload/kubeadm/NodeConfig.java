@@ -71,13 +71,12 @@ public final class NodeConfig {
     String authority =
         Base64.getEncoder().encodeToString(hosted.authority().getBytes(StandardCharsets.UTF_8));
     Map.of("name", hosted.name(), "certificateAuthority", authority, "cidr", hosted.serviceRange())
-        .forEach(
-            (field, wanted) -> {
-              if (!cluster.path(field).asText().equals(wanted)) {
-                throw new KubeadmException(
-                    "spec.cluster." + field + " does not fit the cluster at " + endpoint());
-              }
-            });
+        .forEach((field, wanted) -> {
+          if (!cluster.path(field).asText().equals(wanted)) {
+            throw new KubeadmException(
+                "spec.cluster." + field + " does not fit the cluster at " + endpoint());
+          }
+        });
   }
 
   /**

@@ -61,10 +61,9 @@ public final class NodeObject {
   private Optional<String> windowsServer() {
     return machine
         .windowsServer()
-        .or(
-            () ->
-                Optional.of("2022")
-                    .filter(_ -> argument("node-labels").contains("kubernetes.io/os=windows")));
+        .or(() ->
+            Optional.of("2022")
+                .filter(_ -> argument("node-labels").contains("kubernetes.io/os=windows")));
   }
 
   private String system() {
@@ -102,10 +101,9 @@ public final class NodeObject {
 
   private static boolean ready(JsonNode node) {
     return Json.stream(node.at("/status/conditions"))
-        .anyMatch(
-            condition ->
-                condition.path("type").asText().equals("Ready")
-                    && condition.path("status").asText().equals("True"));
+        .anyMatch(condition ->
+            condition.path("type").asText().equals("Ready")
+                && condition.path("status").asText().equals("True"));
   }
 
   /** Writes what a registered kubelet leaves on the machine. */

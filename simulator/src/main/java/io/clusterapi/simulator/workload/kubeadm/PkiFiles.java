@@ -71,12 +71,11 @@ public record PkiFiles(
   private static String file(MachineFiles files, String path) {
     return files
         .readText(path)
-        .orElseThrow(
-            () ->
-                new KubeadmException(
-                    "error execution phase certs: failure loading certificate: open "
-                        + path
-                        + ": no such file or directory"));
+        .orElseThrow(() ->
+            new KubeadmException(
+                "error execution phase certs: failure loading certificate: open "
+                    + path
+                    + ": no such file or directory"));
   }
 
   private static Authority authority(

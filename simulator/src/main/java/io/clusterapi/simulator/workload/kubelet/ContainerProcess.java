@@ -47,12 +47,11 @@ final class ContainerProcess {
     List<String> words = new ArrayList<>(List.of("setsid", "/bin/sh", "-c", SCRIPT, "container"));
     words.add("env");
     // A shell drops variables that it could not name itself, such as capi.http.host.
-    environment.forEach(
-        (name, value) -> {
-          if (!name.matches(SHELL_NAME)) {
-            words.add(name + "=" + value);
-          }
-        });
+    environment.forEach((name, value) -> {
+      if (!name.matches(SHELL_NAME)) {
+        words.add(name + "=" + value);
+      }
+    });
     words.addAll(command);
     ProcessBuilder builder =
         new ProcessBuilder(words)

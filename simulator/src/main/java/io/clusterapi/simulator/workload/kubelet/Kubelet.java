@@ -45,12 +45,11 @@ public final class Kubelet implements AutoCloseable {
   private final PodHost host;
   private final Predicate<String> nodeRuns;
   private final ScheduledExecutorService loop =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "kubelet");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "kubelet");
+        thread.setDaemon(true);
+        return thread;
+      });
   private final Map<String, RunningPod> pods = new HashMap<>();
   private final ServiceForwarders services;
   private final AtomicBoolean queued = new AtomicBoolean();
@@ -87,15 +86,14 @@ public final class Kubelet implements AutoCloseable {
   /** Looks again at all Pods, for instance after a machine was switched. */
   public void lookLater() {
     if (!loop.isShutdown() && queued.compareAndSet(false, true)) {
-      loop.execute(
-          () -> {
-            queued.set(false);
-            try {
-              look();
-            } catch (RuntimeException bug) {
-              LOG.log(Level.WARNING, "the simulated kubelet failed", bug);
-            }
-          });
+      loop.execute(() -> {
+        queued.set(false);
+        try {
+          look();
+        } catch (RuntimeException bug) {
+          LOG.log(Level.WARNING, "the simulated kubelet failed", bug);
+        }
+      });
     }
   }
 
@@ -112,14 +110,13 @@ public final class Kubelet implements AutoCloseable {
       }
     }
     pods.entrySet()
-        .removeIf(
-            entry -> {
-              boolean ends = !wanted.containsKey(entry.getKey());
-              if (ends) {
-                entry.getValue().kill().thenRun(this::lookLater);
-              }
-              return ends;
-            });
+        .removeIf(entry -> {
+          boolean ends = !wanted.containsKey(entry.getKey());
+          if (ends) {
+            entry.getValue().kill().thenRun(this::lookLater);
+          }
+          return ends;
+        });
     services.refresh();
     Names names = new Names(host.writer().store(), host.api());
     wanted.forEach((uid, pod) -> update(uid, pod, names));

@@ -107,11 +107,10 @@ record Launch(List<String> command, Map<String, String> environment, Path folder
       boolean optional = reference.path("optional").asBoolean();
       configuration
           .entries(secret ? "secret" : "configmap", name, optional)
-          .forEach(
-              (key, value) ->
-                  variables.put(
-                      source.path("prefix").asText() + key,
-                      new String(value, java.nio.charset.StandardCharsets.UTF_8)));
+          .forEach((key, value) ->
+              variables.put(
+                  source.path("prefix").asText() + key,
+                  new String(value, java.nio.charset.StandardCharsets.UTF_8)));
     }
     for (JsonNode variable : container.path("env")) {
       String name = variable.path("name").asText();
@@ -139,11 +138,10 @@ record Launch(List<String> command, Map<String, String> environment, Path folder
   static String expanded(String text, Map<String, String> variables) {
     return REFERENCE
         .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group(2) == null
-                        ? "$"
-                        : variables.getOrDefault(found.group(2), found.group())));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group(2) == null
+                    ? "$"
+                    : variables.getOrDefault(found.group(2), found.group())));
   }
 }

@@ -79,12 +79,11 @@ final class Probe {
     check(limit).onSuccess(answer::tryComplete).onFailure(answer::tryFail);
     answer
         .future()
-        .onComplete(
-            done -> {
-              if (!host.loop().isShutdown()) {
-                host.loop().execute(() -> note(done.succeeded(), done.cause()));
-              }
-            });
+        .onComplete(done -> {
+          if (!host.loop().isShutdown()) {
+            host.loop().execute(() -> note(done.succeeded(), done.cause()));
+          }
+        });
   }
 
   private void note(boolean good, Throwable cause) {
@@ -139,18 +138,16 @@ final class Probe {
             .setURI(get.path("path").asText("/"))
             .setTimeout(limit);
     get.path("httpHeaders")
-        .forEach(
-            header ->
-                request.putHeader(header.path("name").asText(), header.path("value").asText()));
+        .forEach(header ->
+            request.putHeader(header.path("name").asText(), header.path("value").asText()));
     return client
         .request(request)
         .compose(call -> call.send())
         .compose(answer -> answer.body().map(answer.statusCode()))
-        .compose(
-            status ->
-                status >= 200 && status < 400
-                    ? Future.<Void>succeededFuture()
-                    : Future.<Void>failedFuture("HTTP probe failed with statuscode: " + status))
+        .compose(status ->
+            status >= 200 && status < 400
+                ? Future.<Void>succeededFuture()
+                : Future.<Void>failedFuture("HTTP probe failed with statuscode: " + status))
         .onComplete(_ -> client.close());
   }
 
@@ -162,11 +159,10 @@ final class Probe {
           ContainerProcess.start(words, launch.environment(), launch.folder(), log);
       host.loop().schedule(process::kill, probe.path("timeoutSeconds").asLong(1), TimeUnit.SECONDS);
       return Future.fromCompletionStage(process.onExit())
-          .compose(
-              code ->
-                  code == 0
-                      ? Future.<Void>succeededFuture()
-                      : Future.<Void>failedFuture("command ended with exit code " + code));
+          .compose(code ->
+              code == 0
+                  ? Future.<Void>succeededFuture()
+                  : Future.<Void>failedFuture("command ended with exit code " + code));
     } catch (IOException e) {
       return Future.failedFuture(e);
     }

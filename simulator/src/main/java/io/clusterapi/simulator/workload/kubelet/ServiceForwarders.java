@@ -45,12 +45,11 @@ final class ServiceForwarders {
       server
           .connectHandler(this::forward)
           .listen(own)
-          .onFailure(
-              failed ->
-                  LOG.log(
-                      Level.WARNING,
-                      "Pods cannot reach the Service at {0}: {1}. Ports below 1024 need a simulator that runs as root.",
-                      new Object[] {own, failed.getMessage()}));
+          .onFailure(failed ->
+              LOG.log(
+                  Level.WARNING,
+                  "Pods cannot reach the Service at {0}: {1}. Ports below 1024 need a simulator that runs as root.",
+                  new Object[] {own, failed.getMessage()}));
     }
 
     private void forward(NetSocket from) {
@@ -62,11 +61,10 @@ final class ServiceForwarders {
       }
       client
           .connect(now.get(Math.floorMod(next.getAndIncrement(), now.size())))
-          .onSuccess(
-              to -> {
-                from.pipeTo(to);
-                to.pipeTo(from);
-              })
+          .onSuccess(to -> {
+            from.pipeTo(to);
+            to.pipeTo(from);
+          })
           .onFailure(_ -> from.close());
     }
   }
@@ -88,25 +86,23 @@ final class ServiceForwarders {
       }
     }
     open.entrySet()
-        .removeIf(
-            entry -> {
-              boolean ends = !wanted.containsKey(entry.getKey());
-              if (ends) {
-                entry.getValue().server.close();
-              }
-              return ends;
-            });
-    wanted.forEach(
-        (own, targets) -> {
-          Forwarder forwarder = open.get(own);
-          if (forwarder == null) {
-            forwarder = new Forwarder();
-            forwarder.targets = targets;
-            forwarder.open(own);
-            open.put(own, forwarder);
+        .removeIf(entry -> {
+          boolean ends = !wanted.containsKey(entry.getKey());
+          if (ends) {
+            entry.getValue().server.close();
           }
-          forwarder.targets = targets;
+          return ends;
         });
+    wanted.forEach((own, targets) -> {
+      Forwarder forwarder = open.get(own);
+      if (forwarder == null) {
+        forwarder = new Forwarder();
+        forwarder.targets = targets;
+        forwarder.open(own);
+        open.put(own, forwarder);
+      }
+      forwarder.targets = targets;
+    });
   }
 
   void close() {

@@ -68,9 +68,8 @@ public record DisruptionBudget(String name, int expected, int healthy, int desir
   public static boolean ready(JsonNode pod) {
     return !pod.path("metadata").has("deletionTimestamp")
         && Json.stream(pod.at("/status/conditions"))
-            .anyMatch(
-                condition ->
-                    condition.path("type").asText().equals("Ready")
-                        && condition.path("status").asText().equals("True"));
+            .anyMatch(condition ->
+                condition.path("type").asText().equals("Ready")
+                    && condition.path("status").asText().equals("True"));
   }
 }

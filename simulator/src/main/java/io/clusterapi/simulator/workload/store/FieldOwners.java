@@ -78,21 +78,19 @@ public final class FieldOwners {
     Map<List<String>, JsonNode> old = fields(before);
     Map<List<String>, JsonNode> current = fields(after);
     Set<List<String>> changed = new HashSet<>();
-    current.forEach(
-        (path, value) -> {
-          if (!value.equals(old.get(path))) {
-            changed.add(path);
-          }
-        });
+    current.forEach((path, value) -> {
+      if (!value.equals(old.get(path))) {
+        changed.add(path);
+      }
+    });
     Map<Manager, Set<List<String>>> owners = owners(after);
     Map<Manager, String> times = times(after);
-    owners.forEach(
-        (other, paths) -> {
-          paths.removeIf(path -> !current.containsKey(path));
-          if (!other.equals(manager)) {
-            paths.removeAll(changed);
-          }
-        });
+    owners.forEach((other, paths) -> {
+      paths.removeIf(path -> !current.containsKey(path));
+      if (!other.equals(manager)) {
+        paths.removeAll(changed);
+      }
+    });
     if (!changed.isEmpty()) {
       owners.computeIfAbsent(manager, _ -> new HashSet<>()).addAll(changed);
     }
@@ -113,20 +111,17 @@ public final class FieldOwners {
     Map<Manager, String> times = times(live);
     Set<List<String>> before = owners.getOrDefault(manager, Set.of());
     List<String> conflicts = new ArrayList<>();
-    owners.forEach(
-        (other, paths) -> {
-          if (!other.equals(manager)) {
-            paths.removeIf(
-                path -> {
-                  boolean differs =
-                      wanted.containsKey(path) && !wanted.get(path).equals(present.get(path));
-                  if (differs) {
-                    conflicts.add("conflict with \"" + other.name() + "\": " + described(path));
-                  }
-                  return differs;
-                });
+    owners.forEach((other, paths) -> {
+      if (!other.equals(manager)) {
+        paths.removeIf(path -> {
+          boolean differs = wanted.containsKey(path) && !wanted.get(path).equals(present.get(path));
+          if (differs) {
+            conflicts.add("conflict with \"" + other.name() + "\": " + described(path));
           }
+          return differs;
         });
+      }
+    });
     if (!conflicts.isEmpty() && !force) {
       throw new Conflict(conflicts);
     }
@@ -134,12 +129,11 @@ public final class FieldOwners {
     ObjectNode result = (ObjectNode) merged;
     Set<List<String>> left = new HashSet<>(before);
     left.removeAll(wanted.keySet());
-    owners.forEach(
-        (other, paths) -> {
-          if (!other.equals(manager)) {
-            left.removeIf(path -> isKept(path, paths));
-          }
-        });
+    owners.forEach((other, paths) -> {
+      if (!other.equals(manager)) {
+        left.removeIf(path -> isKept(path, paths));
+      }
+    });
     left.removeIf(path -> isKept(path, wanted.keySet()));
     // Elements as wholes first: without its key an element could not be found.
     left.stream()
@@ -173,9 +167,8 @@ public final class FieldOwners {
     }
     List<String> element = path.subList(0, path.size() - 1);
     return owned.stream()
-        .anyMatch(
-            other ->
-                other.size() > element.size() && other.subList(0, element.size()).equals(element));
+        .anyMatch(other ->
+            other.size() > element.size() && other.subList(0, element.size()).equals(element));
   }
 
   // ---- fields of an object
@@ -264,9 +257,8 @@ public final class FieldOwners {
     }
     return element instanceof ObjectNode object
         && object.properties().stream()
-            .anyMatch(
-                field ->
-                    segment.equals("k:" + Json.object().set(field.getKey(), field.getValue())));
+            .anyMatch(field ->
+                segment.equals("k:" + Json.object().set(field.getKey(), field.getValue())));
   }
 
   private static String described(List<String> path) {
@@ -322,32 +314,31 @@ public final class FieldOwners {
   private void write(
       ObjectNode object, Map<Manager, Set<List<String>>> owners, Map<Manager, String> times) {
     ArrayNode entries = Json.array();
-    owners.forEach(
-        (manager, paths) -> {
-          if (paths.isEmpty()) {
-            return;
-          }
-          ObjectNode entry =
-              entries
-                  .addObject()
-                  .put("manager", manager.name())
-                  .put("operation", manager.operation())
-                  .put("apiVersion", manager.apiVersion())
-                  .put("time", times.getOrDefault(manager, now))
-                  .put("fieldsType", "FieldsV1");
-          ObjectNode fields = entry.putObject("fieldsV1");
-          Map<String, List<String>> sorted = new TreeMap<>();
-          paths.forEach(path -> sorted.put(path.toString(), path));
-          for (List<String> path : sorted.values()) {
-            ObjectNode place = fields;
-            for (String segment : path) {
-              place = Json.child(place, segment);
-            }
-          }
-          if (!manager.subresource().isEmpty()) {
-            entry.put("subresource", manager.subresource());
-          }
-        });
+    owners.forEach((manager, paths) -> {
+      if (paths.isEmpty()) {
+        return;
+      }
+      ObjectNode entry =
+          entries
+              .addObject()
+              .put("manager", manager.name())
+              .put("operation", manager.operation())
+              .put("apiVersion", manager.apiVersion())
+              .put("time", times.getOrDefault(manager, now))
+              .put("fieldsType", "FieldsV1");
+      ObjectNode fields = entry.putObject("fieldsV1");
+      Map<String, List<String>> sorted = new TreeMap<>();
+      paths.forEach(path -> sorted.put(path.toString(), path));
+      for (List<String> path : sorted.values()) {
+        ObjectNode place = fields;
+        for (String segment : path) {
+          place = Json.child(place, segment);
+        }
+      }
+      if (!manager.subresource().isEmpty()) {
+        entry.put("subresource", manager.subresource());
+      }
+    });
     if (entries.isEmpty()) {
       Json.child(object, "metadata").remove(MANAGED);
     } else {

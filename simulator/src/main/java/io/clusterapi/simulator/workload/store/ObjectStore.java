@@ -76,16 +76,15 @@ public final class ObjectStore {
 
   /** All objects as they are now. */
   public byte[] dump() {
-    return exclusively(
-        () -> {
-          ByteArrayOutputStream out = new ByteArrayOutputStream();
-          try {
-            journal.write(out, objects.values(), revision);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-          return out.toByteArray();
-        });
+    return exclusively(() -> {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      try {
+        journal.write(out, objects.values(), revision);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      return out.toByteArray();
+    });
   }
 
   /** Stops using the file, so that it can be deleted while the last requests are answered. */
@@ -132,21 +131,19 @@ public final class ObjectStore {
     String prefix = ObjectKey.prefix(group, plural, namespace);
     String last = ObjectKey.prefix(group, plural, null) + after;
     boolean onNode = narrowing.node() != null && prefix.startsWith(PodIndex.PODS);
-    exclusively(
-        () -> {
-          NavigableSet<String> paths =
-              onNode ? pods.on(narrowing.node()) : objects.navigableKeySet();
-          for (String path : paths.tailSet(last.compareTo(prefix) > 0 ? last : prefix, false)) {
-            if (!path.startsWith(prefix)) {
-              break;
-            }
-            Version version = objects.get(path);
-            if (narrowing.admits(version) && !visitor.test(read(version))) {
-              break;
-            }
-          }
-          return null;
-        });
+    exclusively(() -> {
+      NavigableSet<String> paths = onNode ? pods.on(narrowing.node()) : objects.navigableKeySet();
+      for (String path : paths.tailSet(last.compareTo(prefix) > 0 ? last : prefix, false)) {
+        if (!path.startsWith(prefix)) {
+          break;
+        }
+        Version version = objects.get(path);
+        if (narrowing.admits(version) && !visitor.test(read(version))) {
+          break;
+        }
+      }
+      return null;
+    });
   }
 
   /** Every object of a namespace, of any resource. */
@@ -219,12 +216,11 @@ public final class ObjectStore {
 
   /** Stores the tree under the key, giving it the next revision, and returns it as stored. */
   public StoredObject put(ObjectKey key, ObjectNode node) {
-    return exclusively(
-        () -> {
-          Json.child(node, "metadata").put("resourceVersion", Long.toString(revision + 1));
-          byte[] json = Json.bytes(node);
-          return commit(Version.of(key.path(), revision + 1, node, json.length), json);
-        });
+    return exclusively(() -> {
+      Json.child(node, "metadata").put("resourceVersion", Long.toString(revision + 1));
+      byte[] json = Json.bytes(node);
+      return commit(Version.of(key.path(), revision + 1, node, json.length), json);
+    });
   }
 
   public synchronized Optional<StoredObject> remove(ObjectKey key) {
@@ -308,19 +304,18 @@ public final class ObjectStore {
    * @throws RevisionGoneException when changes after the revision are no longer kept
    */
   public Runnable listen(long after, Consumer<StoreEvent> listener) {
-    return exclusively(
-        () -> {
-          if (after < forgotten) {
-            throw new RevisionGoneException(after, forgotten);
-          }
-          if (after < revision) {
-            history.stream()
-                .filter(change -> change.after().revision > after)
-                .forEach(change -> listener.accept(toEvent(change)));
-          }
-          listeners.add(listener);
-          return () -> forget(listener);
-        });
+    return exclusively(() -> {
+      if (after < forgotten) {
+        throw new RevisionGoneException(after, forgotten);
+      }
+      if (after < revision) {
+        history.stream()
+            .filter(change -> change.after().revision > after)
+            .forEach(change -> listener.accept(toEvent(change)));
+      }
+      listeners.add(listener);
+      return () -> forget(listener);
+    });
   }
 
   private synchronized void forget(Consumer<StoreEvent> listener) {

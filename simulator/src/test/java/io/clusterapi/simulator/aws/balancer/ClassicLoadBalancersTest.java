@@ -29,9 +29,7 @@ class ClassicLoadBalancersTest {
   @BeforeEach
   void start() {
     simulator =
-        Simulator.start(
-            SimulatorSettings.in(folder),
-            (_, _, _, _, _, _) -> new RecordingKubeadm());
+        Simulator.start(SimulatorSettings.in(folder), (_, _, _, _, _, _) -> new RecordingKubeadm());
     aws = new AwsClients(simulator.uri(), "AKIDEXAMPLE");
     classic = aws.classic;
     vpc = aws.ec2.createVpc(r -> r.cidrBlock("10.0.0.0/16")).vpc().vpcId();
@@ -53,19 +51,17 @@ class ClassicLoadBalancersTest {
 
   private String create(Consumer<CreateLoadBalancerRequest.Builder> more) {
     return classic
-        .createLoadBalancer(
-            r -> {
-              r.loadBalancerName("api")
-                  .scheme("internal")
-                  .subnets(subnet)
-                  .listeners(
-                      l ->
-                          l.protocol("TCP")
-                              .loadBalancerPort(6443)
-                              .instanceProtocol("TCP")
-                              .instancePort(6443));
-              more.accept(r);
-            })
+        .createLoadBalancer(r -> {
+          r.loadBalancerName("api")
+              .scheme("internal")
+              .subnets(subnet)
+              .listeners(l ->
+                  l.protocol("TCP")
+                      .loadBalancerPort(6443)
+                      .instanceProtocol("TCP")
+                      .instancePort(6443));
+          more.accept(r);
+        })
         .dnsName();
   }
 
@@ -91,12 +87,9 @@ class ClassicLoadBalancersTest {
         .isEqualTo("InvalidConfigurationRequest");
     create(_ -> {});
     assertThat(
-            code(
-                () ->
-                    classic.registerInstancesWithLoadBalancer(
-                        r ->
-                            r.loadBalancerName("api")
-                                .instances(i -> i.instanceId("i-0123456789abcdef0")))))
+            code(() ->
+                classic.registerInstancesWithLoadBalancer(r ->
+                    r.loadBalancerName("api").instances(i -> i.instanceId("i-0123456789abcdef0")))))
         .isEqualTo("InvalidInstance");
     assertThat(code(() -> checkBy("HTTPS:6443"))).isEqualTo("ValidationError");
     assertThat(code(() -> classic.describeLoadBalancers(r -> r.loadBalancerNames("other"))))
@@ -119,17 +112,15 @@ class ClassicLoadBalancersTest {
   }
 
   private void checkBy(String target) {
-    classic.configureHealthCheck(
-        r ->
-            r.loadBalancerName("api")
-                .healthCheck(
-                    check ->
-                        check
-                            .target(target)
-                            .interval(10)
-                            .timeout(5)
-                            .healthyThreshold(2)
-                            .unhealthyThreshold(2)));
+    classic.configureHealthCheck(r ->
+        r.loadBalancerName("api")
+            .healthCheck(check ->
+                check
+                    .target(target)
+                    .interval(10)
+                    .timeout(5)
+                    .healthyThreshold(2)
+                    .unhealthyThreshold(2)));
   }
 
   @Test
@@ -148,10 +139,9 @@ class ClassicLoadBalancersTest {
     assertThat(code(() -> aws.sts.assumeRole(r -> r.roleArn(role).roleSessionName("capi"))))
         .isEqualTo("AccessDenied");
     assertThat(
-            code(
-                () ->
-                    aws.sts.assumeRole(
-                        r -> r.roleArn(role).roleSessionName("capi").externalId("4711"))))
+            code(() ->
+                aws.sts.assumeRole(
+                    r -> r.roleArn(role).roleSessionName("capi").externalId("4711"))))
         .isEqualTo("accepted");
   }
 }

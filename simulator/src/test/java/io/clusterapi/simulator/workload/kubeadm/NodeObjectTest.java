@@ -33,10 +33,8 @@ class NodeObjectTest {
 
   @Test
   void windowsHasNoUnixSocketAndNoControlPlane() {
-    assertThatThrownBy(
-            () ->
-                new NodeObject(
-                    windows, Json.object().put("criSocket", "unix:///run/c.sock"), false))
+    assertThatThrownBy(() ->
+            new NodeObject(windows, Json.object().put("criSocket", "unix:///run/c.sock"), false))
         .hasMessageContaining("no container runtime");
     assertThatThrownBy(() -> new NodeObject(windows, Json.object(), true))
         .hasMessageContaining("control plane");

@@ -89,11 +89,10 @@ class StackGrowthTest {
 
   @AfterEach
   void noProcessHasExited() {
-    processes.forEach(
-        (component, pid) -> {
-          assertThat(stack.local().isAlive(component)).as(component.id()).isTrue();
-          assertThat(stack.local().pid(component)).as(component.id()).isEqualTo(pid);
-        });
+    processes.forEach((component, pid) -> {
+      assertThat(stack.local().isAlive(component)).as(component.id()).isTrue();
+      assertThat(stack.local().pid(component)).as(component.id()).isEqualTo(pid);
+    });
   }
 
   @AfterAll

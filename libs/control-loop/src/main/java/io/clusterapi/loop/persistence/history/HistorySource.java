@@ -43,14 +43,13 @@ public class HistorySource {
   /** A page of the clusters' objects that have not changed after a revision, in order of UID. */
   public Uni<List<StoredResource>> listUnchanged(long revision, String afterUid, int limit) {
     return sessions
-        .read(
-            () ->
-                ResourceEntity.<ResourceEntity>find(
-                        // A kind without a dot is of the core group.
-                        "cluster <> '' and kind like '%.%' and revision <= ?1 and uid > ?2 and kind in ?3 order by uid",
-                        revision, afterUid, Journal.knownKinds())
-                    .page(0, limit)
-                    .list())
+        .read(() ->
+            ResourceEntity.<ResourceEntity>find(
+                    // A kind without a dot is of the core group.
+                    "cluster <> '' and kind like '%.%' and revision <= ?1 and uid > ?2 and kind in ?3 order by uid",
+                    revision, afterUid, Journal.knownKinds())
+                .page(0, limit)
+                .list())
         .map(rows -> rows.stream().map(this::toResource).toList());
   }
 

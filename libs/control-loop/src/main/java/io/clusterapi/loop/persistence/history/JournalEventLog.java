@@ -26,7 +26,8 @@ public class JournalEventLog implements EventLog {
       where j.notes is not null and (cardinality($1::text[]) = 0 or j.namespace = any($1))
       group by 1, 2, 3, 4, 5, 6
       order by revision desc
-      limit\s"""
+      limit\s\
+      """
           + MOST;
 
   /** Reads only the notes of objects that changed since the revision. */
@@ -45,7 +46,8 @@ public class JournalEventLog implements EventLog {
       from theirs j cross join lateral jsonb_array_elements(j.notes::jsonb) as note
       where (j.uid, note->>'reason', note->>'message') in (select uid, reason, message from touched)
       group by 1, 2, 3, 4, 5, 6
-      order by revision""";
+      order by revision\
+      """;
 
   private final Pool pool;
   private final Journal journal;
@@ -67,22 +69,20 @@ public class JournalEventLog implements EventLog {
         journal.inMemoryAfter(after, 1).isPresent()
             ? Uni.createFrom().item(after)
             : journal.oldest();
-    return oldest.chain(
-        from -> {
-          if (after < from) {
-            throw new ResourceStore.Expired(after, from);
-          }
-          return pool.preparedQuery(NEWS)
-              .execute(Tuple.of(namespaces.toArray(String[]::new), after))
-              .plug(read -> sessions.asReader(String.join("", namespaces), read))
-              .map(
-                  rows -> {
-                    List<Event> events = readEvents(rows);
-                    // The table may be ahead of memory. Revisions are in the order of commits.
-                    long last = events.isEmpty() ? 0 : events.getLast().revision();
-                    return new NewEvents(events, Math.max(newest, last));
-                  });
-        });
+    return oldest.chain(from -> {
+      if (after < from) {
+        throw new ResourceStore.Expired(after, from);
+      }
+      return pool.preparedQuery(NEWS)
+          .execute(Tuple.of(namespaces.toArray(String[]::new), after))
+          .plug(read -> sessions.asReader(String.join("", namespaces), read))
+          .map(rows -> {
+            List<Event> events = readEvents(rows);
+            // The table may be ahead of memory. Revisions are in the order of commits.
+            long last = events.isEmpty() ? 0 : events.getLast().revision();
+            return new NewEvents(events, Math.max(newest, last));
+          });
+    });
   }
 
   /** Most entries are published states, which cause no event. They cost no query. */

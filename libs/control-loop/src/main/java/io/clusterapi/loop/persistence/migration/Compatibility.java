@@ -38,51 +38,48 @@ final class Compatibility {
    * @param newest the newest migration of this build
    */
   void refuseIfTooOld(String tables, int newest) {
-    inSession(
-        connection -> {
-          int oldest =
-              Integer.parseInt(query(connection, "select oldest_build from compatibility").getFirst());
-          if (newest < oldest) {
-            throw new WrongSetting(
-                ("The tables in schema %s (capi.postgres.schema) are at version %s and require a"
-                        + " release that supports version %d; this release supports up to version"
-                        + " %d. Start the newer release again, or restore the backup from before"
-                        + " the upgrade.")
-                    .formatted(database.schema(), tables, oldest, newest));
-          }
-        });
+    inSession(connection -> {
+      int oldest =
+          Integer.parseInt(query(connection, "select oldest_build from compatibility").getFirst());
+      if (newest < oldest) {
+        throw new WrongSetting(
+            ("The tables in schema %s (capi.postgres.schema) are at version %s and require a"
+                    + " release that supports version %d; this release supports up to version"
+                    + " %d. Start the newer release again, or restore the backup from before"
+                    + " the upgrade.")
+                .formatted(database.schema(), tables, oldest, newest));
+      }
+    });
   }
 
   /** The services of one management plane read each other's records, so all schemas count. */
   void refuseOlderProcesses() {
-    inSession(
-        connection -> {
-          List<String> older = query(connection, BuildMarks.OLDER_SERVICES);
-          if (!older.isEmpty()) {
-            throw new WrongSetting(
-                Builds.describeMixedStart(
-                    older.stream().map(schema -> schema.replace('_', '-')).toList()));
-          }
-        });
+    inSession(connection -> {
+      List<String> older = query(connection, BuildMarks.OLDER_SERVICES);
+      if (!older.isEmpty()) {
+        throw new WrongSetting(
+            Builds.describeMixedStart(
+                older.stream().map(schema -> schema.replace('_', '-')).toList()));
+      }
+    });
   }
 
   /** Gives a new store its level, and stores this build's schemas for the builds before it. */
   void recordBuild() {
     int newest = Features.BUILT_IN.newestLevel();
-    inSession(
-        connection -> {
-          String level =
-              "with first as (update compatibility set feature_level = %d where feature_level is null)"
-                  + " select coalesce(feature_level, %d) from compatibility";
-          int stored = Integer.parseInt(query(connection, level.formatted(newest, newest)).getFirst());
-          if (stored > newest) {
-            LOG.warnf(
-                "the management plane's feature level is %d, but this version supports only level %d:"
-                    + " this service keeps the kinds and fields of the higher level, but does not act on them",
-                stored, newest);
-          }
-          storeSchemas(connection);
-        });
+    inSession(connection -> {
+      String level =
+          "with first as (update compatibility set feature_level = %d where feature_level is null)"
+              + " select coalesce(feature_level, %d) from compatibility";
+      int stored = Integer.parseInt(query(connection, level.formatted(newest, newest)).getFirst());
+      if (stored > newest) {
+        LOG.warnf(
+            "the management plane's feature level is %d, but this version supports only level %d:"
+                + " this service keeps the kinds and fields of the higher level, but does not act on them",
+            stored, newest);
+      }
+      storeSchemas(connection);
+    });
   }
 
   private static void storeSchemas(Connection connection) throws SQLException {

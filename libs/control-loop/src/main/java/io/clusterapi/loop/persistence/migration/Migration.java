@@ -34,19 +34,18 @@ public class Migration {
   /** For a database without TLS. */
   public Migration(String url, String username, String password, String schema) {
     this(
-        new Database(
-            key ->
-                Optional.ofNullable(
-                    Map.of(
-                            "capi.postgres.url",
-                            url,
-                            "capi.postgres.username",
-                            username,
-                            "capi.postgres.password",
-                            password,
-                            "capi.postgres.schema",
-                            schema)
-                        .get(key))));
+        new Database(key ->
+            Optional.ofNullable(
+                Map.of(
+                        "capi.postgres.url",
+                        url,
+                        "capi.postgres.username",
+                        username,
+                        "capi.postgres.password",
+                        password,
+                        "capi.postgres.schema",
+                        schema)
+                    .get(key))));
   }
 
   /**

@@ -25,13 +25,12 @@ public class MoveRounds {
     return pool.query("update sharing set round = round + 1 returning round, epoch")
         .execute()
         .map(rows -> rows.iterator().next())
-        .invoke(
-            row -> {
-              locks.wake();
-              if (row.getLong("epoch") > 0) {
-                announcements.announceRound();
-              }
-            })
+        .invoke(row -> {
+          locks.wake();
+          if (row.getLong("epoch") > 0) {
+            announcements.announceRound();
+          }
+        })
         .map(row -> row.getLong(0));
   }
 

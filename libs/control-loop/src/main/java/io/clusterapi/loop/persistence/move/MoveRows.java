@@ -126,12 +126,11 @@ public class MoveRows {
   /** Replaces the held clusters, in two steps. So the fence must stand. */
   public Uni<Void> replaceHeld(List<HeldCluster> clusters) {
     return asLeader("delete from held_cluster", Tuple.tuple())
-        .chain(
-            () ->
-                asLeader(
-                    "insert into held_cluster select cluster->>'namespace', cluster->>'name', reasons"
-                        + " from jsonb_to_recordset($1::text::jsonb) as given(cluster jsonb, reasons text[])",
-                    Tuple.of(Mapper.json().valueToTree(clusters).toString())));
+        .chain(() ->
+            asLeader(
+                "insert into held_cluster select cluster->>'namespace', cluster->>'name', reasons"
+                    + " from jsonb_to_recordset($1::text::jsonb) as given(cluster jsonb, reasons text[])",
+                Tuple.of(Mapper.json().valueToTree(clusters).toString())));
   }
 
   public Uni<Void> removeHeld(List<ClusterName> clusters) {
@@ -152,16 +151,14 @@ public class MoveRows {
   }
 
   private Uni<Void> asLeader(String statement, Tuple values) {
-    return pool.withTransaction(
-            connection ->
-                connection
-                    .preparedQuery("select 1 from leadership where term = $1 for share")
-                    .execute(Tuple.of(leadership.term()))
-                    .chain(
-                        led ->
-                            led.size() == 0
-                                ? Uni.createFrom().failure(leadership.superseded())
-                                : connection.preparedQuery(statement).execute(values)))
+    return pool.withTransaction(connection ->
+            connection
+                .preparedQuery("select 1 from leadership where term = $1 for share")
+                .execute(Tuple.of(leadership.term()))
+                .chain(led ->
+                    led.size() == 0
+                        ? Uni.createFrom().failure(leadership.superseded())
+                        : connection.preparedQuery(statement).execute(values)))
         .replaceWithVoid();
   }
 

@@ -161,13 +161,12 @@ public class DatabaseCheckRows {
   private Uni<Void> changeForAll(String change, Tuple values) {
     return pool.preparedQuery(change + TELL_REPLICAS)
         .execute(values)
-        .invoke(
-            rows -> {
-              if (rows.rowCount() > 0) {
-                locks.wake();
-                announcements.announceRound();
-              }
-            })
+        .invoke(rows -> {
+          if (rows.rowCount() > 0) {
+            locks.wake();
+            announcements.announceRound();
+          }
+        })
         .replaceWithVoid();
   }
 

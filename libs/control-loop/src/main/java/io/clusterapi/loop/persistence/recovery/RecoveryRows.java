@@ -79,10 +79,8 @@ public class RecoveryRows {
     return pool.query("select round, phase, awaited from kafka_recovery")
         .execute()
         .map(rows -> rows.iterator().next())
-        .map(
-            row ->
-                new RecoveryState(
-                    row.getLong(0), Phase.valueOf(row.getString(1)), row.getString(2)));
+        .map(row ->
+            new RecoveryState(row.getLong(0), Phase.valueOf(row.getString(1)), row.getString(2)));
   }
 
   /**
@@ -97,9 +95,8 @@ public class RecoveryRows {
   /** Follows an order of the gateway. An outdated or repeated order changes no phase. */
   public Uni<Void> obey(RecoveryState order) {
     return changeForAll(JOIN, Tuple.of(order.round()))
-        .chain(
-            () ->
-                execute(CONTINUE, Tuple.of(order.round(), order.phase().name(), order.awaited())));
+        .chain(() ->
+            execute(CONTINUE, Tuple.of(order.round(), order.phase().name(), order.awaited())));
   }
 
   public Uni<Void> advance(RecoveryState from, Phase to) {
@@ -120,11 +117,8 @@ public class RecoveryRows {
   public Uni<List<Rewind>> listRewinds() {
     return pool.query("select id, topic, number, to_start from pending_rewind order by id")
         .execute()
-        .map(
-            rows ->
-                StreamSupport.stream(rows.spliterator(), false)
-                    .map(RecoveryRows::toRewind)
-                    .toList());
+        .map(rows ->
+            StreamSupport.stream(rows.spliterator(), false).map(RecoveryRows::toRewind).toList());
   }
 
   public Uni<Void> removeRewinds(List<Rewind> done) {
@@ -147,13 +141,12 @@ public class RecoveryRows {
   private Uni<Void> changeForAll(String change, Tuple values) {
     return pool.preparedQuery(change + TELL_REPLICAS)
         .execute(values)
-        .invoke(
-            rows -> {
-              if (rows.rowCount() > 0) {
-                locks.wake();
-                announcements.announceRound();
-              }
-            })
+        .invoke(rows -> {
+          if (rows.rowCount() > 0) {
+            locks.wake();
+            announcements.announceRound();
+          }
+        })
         .replaceWithVoid();
   }
 

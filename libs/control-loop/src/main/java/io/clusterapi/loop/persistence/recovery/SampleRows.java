@@ -34,9 +34,8 @@ public class SampleRows {
     return pool.preparedQuery(
             "select " + COLUMNS + " from record_sample order by 1, 2, 3, 4 limit $1")
         .execute(Tuple.of(limit))
-        .map(
-            rows ->
-                StreamSupport.stream(rows.spliterator(), false).map(SampleRows::toSample).toList());
+        .map(rows ->
+            StreamSupport.stream(rows.spliterator(), false).map(SampleRows::toSample).toList());
   }
 
   public Uni<Void> add(Collection<RecordSample> samples) {

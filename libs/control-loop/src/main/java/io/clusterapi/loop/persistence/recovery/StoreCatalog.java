@@ -31,15 +31,11 @@ public class StoreCatalog {
   public Uni<List<Store>> list() {
     return pool.query(LIST)
         .execute()
-        .map(
-            rows ->
-                StreamSupport.stream(rows.spliterator(), false)
-                    .map(
-                        row ->
-                            new Store(
-                                row.getString(0),
-                                row.getString(1),
-                                Instant.ofEpochMilli(row.getLong(2))))
-                    .toList());
+        .map(rows ->
+            StreamSupport.stream(rows.spliterator(), false)
+                .map(row ->
+                    new Store(
+                        row.getString(0), row.getString(1), Instant.ofEpochMilli(row.getLong(2))))
+                .toList());
   }
 }

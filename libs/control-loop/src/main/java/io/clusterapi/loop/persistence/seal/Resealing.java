@@ -195,19 +195,17 @@ public class Resealing implements HealthIndicator {
     return pool.preparedQuery(table.read())
         .execute(Tuple.of(Kinds.of(Secret.class).toString(), last.get()))
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .flatMap(
-            rows -> {
-              List<Tuple> writes = new ArrayList<>();
-              for (Row row : rows) {
-                last.set(row.getValue(table.key()));
-                String stored = row.getString("object");
-                reseal(stored, count)
-                    .ifPresent(next -> writes.add(Tuple.of(last.get(), stored, next)));
-              }
-              return writes.isEmpty()
-                  ? Uni.createFrom().item(rows.size())
-                  : pool.preparedQuery(table.write()).executeBatch(writes).replaceWith(rows.size());
-            });
+        .flatMap(rows -> {
+          List<Tuple> writes = new ArrayList<>();
+          for (Row row : rows) {
+            last.set(row.getValue(table.key()));
+            String stored = row.getString("object");
+            reseal(stored, count).ifPresent(next -> writes.add(Tuple.of(last.get(), stored, next)));
+          }
+          return writes.isEmpty()
+              ? Uni.createFrom().item(rows.size())
+              : pool.preparedQuery(table.write()).executeBatch(writes).replaceWith(rows.size());
+        });
   }
 
   /** Counts a stored Secret. Returns its new text if a former key has sealed it. */

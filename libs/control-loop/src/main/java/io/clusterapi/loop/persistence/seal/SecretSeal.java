@@ -130,11 +130,10 @@ public class SecretSeal {
             .all()
             .flatMap(key -> decrypt(sealed, key).stream())
             .findFirst()
-            .orElseThrow(
-                () -> {
-                  lastMiss = new Miss(known, System.nanoTime());
-                  return new SecretKeyMissing(name(sealed));
-                });
+            .orElseThrow(() -> {
+              lastMiss = new Miss(known, System.nanoTime());
+              return new SecretKeyMissing(name(sealed));
+            });
     ObjectNode secret = sealed.deepCopy().without(FIELD);
     try {
       secret.setAll((ObjectNode) Mapper.json().readTree(contents));
@@ -208,10 +207,9 @@ public class SecretSeal {
 
   private synchronized void readFile() {
     String file =
-        keyFile.orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "capi.secrets.key-file is not set; it must name a file with 32 random bytes in base64"));
+        keyFile.orElseThrow(() ->
+            new IllegalStateException(
+                "capi.secrets.key-file is not set; it must name a file with 32 random bytes in base64"));
     if (keys == null) {
       keys =
           new ReloadedFiles<>(

@@ -87,10 +87,9 @@ record DeletionVerdict(Optional<Effect.Update> update, boolean deletes) {
     return object
         .at("/metadata/ownerReferences")
         .valueStream()
-        .anyMatch(
-            owner ->
-                owner.path("apiVersion").asText().contains(Groups.CLUSTER + "/")
-                    && !owner.path("kind").asText().equals("Cluster"));
+        .anyMatch(owner ->
+            owner.path("apiVersion").asText().contains(Groups.CLUSTER + "/")
+                && !owner.path("kind").asText().equals("Cluster"));
   }
 
   /** A Secret with a controller was generated for that controller alone. */
@@ -108,9 +107,8 @@ record DeletionVerdict(Optional<Effect.Update> update, boolean deletes) {
       return DELETE;
     }
     ObjectNode held = object.deepCopy();
-    providers.forEach(
-        provider ->
-            held.withArray("/metadata/finalizers").add(UsageMarks.HOLD_PREFIX + provider.id()));
+    providers.forEach(provider ->
+        held.withArray("/metadata/finalizers").add(UsageMarks.HOLD_PREFIX + provider.id()));
     return new DeletionVerdict(
         update(
             stored,

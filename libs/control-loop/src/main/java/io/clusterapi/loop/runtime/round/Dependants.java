@@ -125,10 +125,9 @@ final class Dependants {
   private static boolean blocks(LoadedObject dependant, String uid) {
     return !hasOtherOwner(dependant, uid)
         && dependant.typed().getMetadata().getOwnerReferences().stream()
-            .anyMatch(
-                reference ->
-                    reference.getUid().equals(uid)
-                        && Boolean.TRUE.equals(reference.getBlockOwnerDeletion()));
+            .anyMatch(reference ->
+                reference.getUid().equals(uid)
+                    && Boolean.TRUE.equals(reference.getBlockOwnerDeletion()));
   }
 
   private static boolean hasOtherOwner(LoadedObject dependant, String uid) {

@@ -132,11 +132,10 @@ final class FailureCondition {
   /** The condition that {@code kubectl get} shows for the kind. */
   private static String type(Kind kind) {
     return Stream.of("Ready", "Available")
-        .filter(
-            type ->
-                kind.columns().stream()
-                    .map(Column::jsonPath)
-                    .anyMatch(path -> path.contains('"' + type + '"')))
+        .filter(type ->
+            kind.columns().stream()
+                .map(Column::jsonPath)
+                .anyMatch(path -> path.contains('"' + type + '"')))
         .findFirst()
         .orElse("Ready");
   }

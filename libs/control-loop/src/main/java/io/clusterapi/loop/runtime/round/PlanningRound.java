@@ -225,13 +225,12 @@ public final class PlanningRound {
     for (String uid : unsettled) {
       snapshot
           .held(uid)
-          .ifPresent(
-              held -> {
-                showFailure(
-                    held,
-                    "reconciliation does not converge: the controller computes different changes on each attempt");
-                effects.wakeAt(uid, Optional.of(snapshot.now().plus(RETRY_UNSETTLED)));
-              });
+          .ifPresent(held -> {
+            showFailure(
+                held,
+                "reconciliation does not converge: the controller computes different changes on each attempt");
+            effects.wakeAt(uid, Optional.of(snapshot.now().plus(RETRY_UNSETTLED)));
+          });
     }
   }
 
@@ -318,11 +317,10 @@ public final class PlanningRound {
             .map(before -> before.stored().object());
     return FailureCondition.on(kind, held.stored().object(), committed, message, snapshot.now())
         .flatMap(shown -> snapshot.update(Mapper.fromTree(shown, kind.type())))
-        .map(
-            changed -> {
-              effects.note(uid, List.of(new Note(LoopReason.InternalError, message)));
-              return List.of(new Change(changed, uid));
-            })
+        .map(changed -> {
+          effects.note(uid, List.of(new Note(LoopReason.InternalError, message)));
+          return List.of(new Change(changed, uid));
+        })
         .orElse(List.of());
   }
 
@@ -368,34 +366,32 @@ public final class PlanningRound {
     changes.addAll(effects.applyAll(plan.effects().subList(applied, plan.effects().size()), uid));
     snapshot
         .update(next.object())
-        .ifPresent(
-            changed -> {
-              effects.note(uid, next.notes());
-              // An object that changed its own spec (an endpoint, a providerID) is planned once
-              // more. Otherwise its observedGeneration would lag until the next change.
-              boolean grew =
-                  !held.typed()
-                      .getMetadata()
-                      .getGeneration()
-                      .equals(changed.getMetadata().getGeneration());
-              // So is one that has become large, since its records have not been measured.
-              grew |=
-                  snapshot
-                      .held(uid)
-                      .filter(now -> SizeCondition.hasBecomeLarge(stored, now.stored().object()))
-                      .isPresent();
-              changes.add(effects.modification(Optional.of(held), changed, grew ? "" : uid));
-              changes.addAll(effects.collectOrphans(uid));
-            });
+        .ifPresent(changed -> {
+          effects.note(uid, next.notes());
+          // An object that changed its own spec (an endpoint, a providerID) is planned once
+          // more. Otherwise its observedGeneration would lag until the next change.
+          boolean grew =
+              !held.typed()
+                  .getMetadata()
+                  .getGeneration()
+                  .equals(changed.getMetadata().getGeneration());
+          // So is one that has become large, since its records have not been measured.
+          grew |=
+              snapshot
+                  .held(uid)
+                  .filter(now -> SizeCondition.hasBecomeLarge(stored, now.stored().object()))
+                  .isPresent();
+          changes.add(effects.modification(Optional.of(held), changed, grew ? "" : uid));
+          changes.addAll(effects.collectOrphans(uid));
+        });
     Optional<LoadedObject> left = snapshot.held(uid);
     left.ifPresent(_ -> effects.wakeAt(uid, plan.wakeAt()));
     if (faults.all().size() > faultsBefore) {
-      left.ifPresent(
-          there ->
-              changes.addAll(
-                  showFailure(
-                      there,
-                      "some of the changes that the controller computed for this object cannot be applied")));
+      left.ifPresent(there ->
+          changes.addAll(
+              showFailure(
+                  there,
+                  "some of the changes that the controller computed for this object cannot be applied")));
     }
     return changes;
   }

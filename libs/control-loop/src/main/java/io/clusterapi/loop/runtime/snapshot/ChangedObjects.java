@@ -100,9 +100,8 @@ final class ChangedObjects {
   private void follow(StoredResource resource, LoadedObject now) {
     laidOver
         .computeIfAbsent(resource.kind().type(), _ -> new HashMap<>())
-        .replaceAll(
-            (key, known) ->
-                new LaidOver(known.stored(), apply(known.changed(), key, resource, now)));
+        .replaceAll((key, known) ->
+            new LaidOver(known.stored(), apply(known.changed(), key, resource, now)));
   }
 
   private static ByName<LoadedObject> apply(

@@ -186,21 +186,20 @@ public class ClusterStates {
     long partitionTerm = ownership.partitionTerm(key);
     return rows.read(key, leftOut)
         .map(read -> ClusterState.of(read, partitionTerm))
-        .map(
-            fresh -> {
-              ClusterState before = held(key);
-              if (before != null && before.partitionTerm() == partitionTerm) {
-                fresh.adoptObservations(before);
-                fresh.adoptOutcomes(before);
-              }
-              if (key.isShared()) {
-                shared.put(key, fresh);
-              } else {
-                synchronized (loaded) {
-                  loaded.put(key, fresh);
-                }
-              }
-              return fresh;
-            });
+        .map(fresh -> {
+          ClusterState before = held(key);
+          if (before != null && before.partitionTerm() == partitionTerm) {
+            fresh.adoptObservations(before);
+            fresh.adoptOutcomes(before);
+          }
+          if (key.isShared()) {
+            shared.put(key, fresh);
+          } else {
+            synchronized (loaded) {
+              loaded.put(key, fresh);
+            }
+          }
+          return fresh;
+        });
   }
 }

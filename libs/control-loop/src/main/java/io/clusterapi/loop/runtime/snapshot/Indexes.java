@@ -37,10 +37,9 @@ final class Indexes {
     reads.add(all.size());
     all.sort(
         Comparator.comparing((Map.Entry<K, ByName<V>> group) -> group.getValue().nameAt(0))
-            .thenComparingInt(
-                group ->
-                    List.copyOf(index.keysOf(group.getValue().valueAt(0).subject()))
-                        .indexOf(group.getKey())));
+            .thenComparingInt(group ->
+                List.copyOf(index.keysOf(group.getValue().valueAt(0).subject()))
+                    .indexOf(group.getKey())));
     Map<K, ByName<V>> ordered = new LinkedHashMap<>();
     all.forEach(group -> ordered.put(group.getKey(), group.getValue()));
     return ordered;

@@ -95,14 +95,13 @@ public class SharedReaders {
     answers.values().forEach(kept -> kept.remove(reader));
     Set<String> ids = looks.remove(reader);
     if (ids != null) {
-      ids.forEach(
-          id ->
-              readers.computeIfPresent(
-                  id,
-                  (_, those) -> {
-                    those.remove(reader);
-                    return those.isEmpty() ? null : those;
-                  }));
+      ids.forEach(id ->
+          readers.computeIfPresent(
+              id,
+              (_, those) -> {
+                those.remove(reader);
+                return those.isEmpty() ? null : those;
+              }));
     }
   }
 

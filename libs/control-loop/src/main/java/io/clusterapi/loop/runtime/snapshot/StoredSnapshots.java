@@ -28,16 +28,15 @@ public class StoredSnapshots {
   public Uni<ClusterSnapshot> read(ClusterKey key) {
     return rows.read(key, Set.of())
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .map(
-            read ->
-                new WorkingSnapshot(
-                    ClusterState.of(read),
-                    clusters.findShared(key.namespace()),
-                    clusters.findShared(""),
-                    clusters::findShared,
-                    () -> List.of(clusters.findShared(key.namespace())),
-                    new SharedReaders(),
-                    clock.instant(),
-                    UUID::randomUUID));
+        .map(read ->
+            new WorkingSnapshot(
+                ClusterState.of(read),
+                clusters.findShared(key.namespace()),
+                clusters.findShared(""),
+                clusters::findShared,
+                () -> List.of(clusters.findShared(key.namespace())),
+                new SharedReaders(),
+                clock.instant(),
+                UUID::randomUUID));
   }
 }

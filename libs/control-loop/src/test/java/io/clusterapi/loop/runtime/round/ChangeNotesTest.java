@@ -18,11 +18,10 @@ class ChangeNotesTest {
                 tree(
                     "{'metadata':{},'status':{'conditions':[{'type':'Ready','status':'True','reason':'Provisioned'}]}}")))
         .singleElement()
-        .satisfies(
-            note -> {
-              assertThat(note.reason().name()).isEqualTo("Provisioned");
-              assertThat(note.message()).isEqualTo("Ready: False -> True");
-            });
+        .satisfies(note -> {
+          assertThat(note.reason().name()).isEqualTo("Provisioned");
+          assertThat(note.message()).isEqualTo("Ready: False -> True");
+        });
   }
 
   @Test

@@ -108,11 +108,10 @@ class ChangeSignificanceTest {
   @Test
   void whatAPlannerWroteDownInASpecificationIsNotDeclaredToOthersAgain() {
     LoadedObject found =
-        machine(
-            of -> {
-              of.getSpec().providerID = "aws:///a/i-1";
-              of.getMetadata().setGeneration(2L);
-            });
+        machine(of -> {
+          of.getSpec().providerID = "aws:///a/i-1";
+          of.getMetadata().setGeneration(2L);
+        });
     assertThat(significance.declaresTheSame(machine(_ -> {}), found)).isTrue();
   }
 
@@ -126,9 +125,8 @@ class ChangeSignificanceTest {
       String nextMessage) {
     return significance.mayWait(
         machine(of -> of.getStatus().conditions = condition(type, status, reason, message)),
-        machine(
-            of ->
-                of.getStatus().conditions = condition(type, nextStatus, nextReason, nextMessage)));
+        machine(of ->
+            of.getStatus().conditions = condition(type, nextStatus, nextReason, nextMessage)));
   }
 
   private static List<Condition> condition(

@@ -109,10 +109,7 @@ class LargeChangeTest {
 
     List<Turn> turns = BoundedTurns.run(service, cluster, MOST, owner);
 
-    assertThat(turns.getLast().faults())
-        .singleElement()
-        .asString()
-        .contains("converge");
+    assertThat(turns.getLast().faults()).singleElement().asString().contains("converge");
   }
 
   private static Secret withType(Secret secret, String type) {

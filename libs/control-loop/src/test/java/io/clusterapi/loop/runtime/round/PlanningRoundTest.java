@@ -227,11 +227,10 @@ class PlanningRoundTest {
     whole =
         known ->
             known.shared(Secret.class).stream()
-                .<Effect>map(
-                    found -> {
-                      found.getMetadata().setLabels(Map.of(CLUSTER_LABEL, "c1"));
-                      return new Effect.Update(found, TestCluster.because("adopted"));
-                    })
+                .<Effect>map(found -> {
+                  found.getMetadata().setLabels(Map.of(CLUSTER_LABEL, "c1"));
+                  return new Effect.Update(found, TestCluster.because("adopted"));
+                })
                 .toList();
     secrets =
         (secret, _) -> {
@@ -301,11 +300,10 @@ class PlanningRoundTest {
     TestCluster.Reconciliation result = cluster.reconcile();
     assertThat(result.transition().records())
         .singleElement()
-        .satisfies(
-            write -> {
-              assertThat(write.state()).isNull();
-              assertThat(write.key().name()).isEqualTo("c1");
-            });
+        .satisfies(write -> {
+          assertThat(write.state()).isNull();
+          assertThat(write.key().name()).isEqualTo("c1");
+        });
     assertThat(cluster.reconcile().isIdle()).isTrue();
   }
 

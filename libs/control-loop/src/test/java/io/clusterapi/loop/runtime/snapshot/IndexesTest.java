@@ -119,15 +119,14 @@ class IndexesTest {
   private void commit(WorkingSnapshot snapshot) {
     snapshot
         .touched()
-        .forEach(
-            (uid, change) -> {
-              LoadedObject now = change.now();
-              if (now == null) {
-                state.remove(uid);
-              } else {
-                state.put(now);
-              }
-            });
+        .forEach((uid, change) -> {
+          LoadedObject now = change.now();
+          if (now == null) {
+            state.remove(uid);
+          } else {
+            state.put(now);
+          }
+        });
   }
 
   private static Secret withType(Secret secret, String type) {

@@ -15,11 +15,10 @@ public final class Alternatives {
 
   /** Names with the longest common prefix come first, and among them the highest numbers. */
   public static Comparator<String> nearestTo(String wanted) {
-    return Comparator.<String>comparingInt(
-            name ->
-                name.equals(wanted)
-                    ? Integer.MAX_VALUE
-                    : Arrays.mismatch(name.toCharArray(), wanted.toCharArray()))
+    return Comparator.<String>comparingInt(name ->
+            name.equals(wanted)
+                ? Integer.MAX_VALUE
+                : Arrays.mismatch(name.toCharArray(), wanted.toCharArray()))
         .thenComparing(Alternatives::padNumbers)
         .reversed();
   }

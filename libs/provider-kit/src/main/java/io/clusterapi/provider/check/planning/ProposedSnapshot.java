@@ -99,12 +99,11 @@ public final class ProposedSnapshot implements ClusterSnapshot {
     Map<String, T> all = new TreeMap<>();
     others.forEach(object -> all.put(object.getMetadata().getName(), object));
     proposed(Kinds.of(type).kind(), Kinds.of(type).namespaced() ? namespace() : "")
-        .forEach(
-            tree -> {
-              T object = Mapper.fromTree(tree, type);
-              object.getMetadata().setUid(uid(tree));
-              all.put(object.getMetadata().getName(), object);
-            });
+        .forEach(tree -> {
+          T object = Mapper.fromTree(tree, type);
+          object.getMetadata().setUid(uid(tree));
+          all.put(object.getMetadata().getName(), object);
+        });
     return List.copyOf(all.values());
   }
 

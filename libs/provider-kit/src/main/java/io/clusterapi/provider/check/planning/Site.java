@@ -26,12 +26,11 @@ public record Site(DryRunObject dryRun, Optional<MachineGroup> group, int newMac
   public FieldRef field(String path) {
     return group
         .filter(machines -> machines.infrastructureKind().endsWith("Template"))
-        .map(
-            machines ->
-                new FieldRef(
-                    machines.infrastructureKind(),
-                    machines.infrastructureName(),
-                    path.isEmpty() ? "" : "spec.template." + path))
+        .map(machines ->
+            new FieldRef(
+                machines.infrastructureKind(),
+                machines.infrastructureName(),
+                path.isEmpty() ? "" : "spec.template." + path))
         .orElseGet(() -> new FieldRef(object().getKind(), object().getMetadata().getName(), path));
   }
 

@@ -137,12 +137,11 @@ public final class ClusterClassRules implements Rules {
   private static boolean hasMachines(JsonNode templateRef) {
     String kind = templateRef.path("kind").asText().replaceFirst("Template$", "");
     return Kinds.findByApiVersion(templateRef.path("apiVersion").asText(), kind)
-        .map(
-            found ->
-                Schemas.of(found)
-                    .document()
-                    .at("/properties/spec/properties/machineTemplate")
-                    .has("properties"))
+        .map(found ->
+            Schemas.of(found)
+                .document()
+                .at("/properties/spec/properties/machineTemplate")
+                .has("properties"))
         .orElse(false);
   }
 

@@ -24,14 +24,13 @@ public final class ClusterResourceSetRules implements Rules {
       problems.invalid(
           "spec.clusterSelector", selector, "must not be empty: it would select no cluster");
     }
-    existing.ifPresent(
-        old -> {
-          for (String field : new String[] {"strategy", "clusterSelector"}) {
-            JsonNode before = old.path("spec").path(field);
-            if (!before.isMissingNode() && !before.equals(object.path("spec").path(field))) {
-              problems.immutable("spec." + field, object.path("spec").path(field), before, "");
-            }
-          }
-        });
+    existing.ifPresent(old -> {
+      for (String field : new String[] {"strategy", "clusterSelector"}) {
+        JsonNode before = old.path("spec").path(field);
+        if (!before.isMissingNode() && !before.equals(object.path("spec").path(field))) {
+          problems.immutable("spec." + field, object.path("spec").path(field), before, "");
+        }
+      }
+    });
   }
 }

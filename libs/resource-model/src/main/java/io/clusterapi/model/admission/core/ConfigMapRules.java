@@ -16,14 +16,13 @@ public final class ConfigMapRules implements Rules {
     object
         .path("binaryData")
         .fieldNames()
-        .forEachRemaining(
-            key -> {
-              if (object.path("data").has(key)) {
-                problems.invalid(
-                    "binaryData[" + key + "]",
-                    "",
-                    "the same key also exists in the ConfigMap's data field");
-              }
-            });
+        .forEachRemaining(key -> {
+          if (object.path("data").has(key)) {
+            problems.invalid(
+                "binaryData[" + key + "]",
+                "",
+                "the same key also exists in the ConfigMap's data field");
+          }
+        });
   }
 }

@@ -47,15 +47,13 @@ final class DataRules {
   static void immutable(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     existing
         .filter(old -> old.path("immutable").asBoolean())
-        .ifPresent(
-            old -> {
-              for (String field : new String[] {"immutable", "data", "binaryData"}) {
-                if (!old.path(field).equals(object.path(field))) {
-                  problems.forbidden(
-                      field, "the object is immutable; delete it and create another");
-                }
-              }
-            });
+        .ifPresent(old -> {
+          for (String field : new String[] {"immutable", "data", "binaryData"}) {
+            if (!old.path(field).equals(object.path(field))) {
+              problems.forbidden(field, "the object is immutable; delete it and create another");
+            }
+          }
+        });
   }
 
   private static long utf8Length(String value) {

@@ -144,15 +144,14 @@ public final class HelmChartProxyRules implements Rules {
   }
 
   private static void checkOptions(ObjectNode object, Problems problems) {
-    UNSUPPORTED.forEach(
-        (option, remedy) -> {
-          JsonNode value = Trees.at(object, "spec.options." + option);
-          if (value.booleanValue() || (value.isTextual() && !value.asText().isEmpty())) {
-            problems.forbidden(
-                "spec.options." + option,
-                "the built-in Helm does not support this option; remove it, and " + remedy);
-          }
-        });
+    UNSUPPORTED.forEach((option, remedy) -> {
+      JsonNode value = Trees.at(object, "spec.options." + option);
+      if (value.booleanValue() || (value.isTextual() && !value.asText().isEmpty())) {
+        problems.forbidden(
+            "spec.options." + option,
+            "the built-in Helm does not support this option; remove it, and " + remedy);
+      }
+    });
     String timeout = Trees.text(object, "spec.options.timeout");
     int seconds = Durations.parse(timeout).orElse(0);
     if (seconds < 1 || seconds > LONGEST_TIMEOUT_SECONDS) {

@@ -48,12 +48,11 @@ public final class MachinePoolRules implements Rules {
     existing
         .map(old -> Trees.at(old, INFRASTRUCTURE))
         .filter(old -> !old.equals(Trees.at(object, INFRASTRUCTURE)))
-        .ifPresent(
-            old ->
-                problems.forbidden(
-                    INFRASTRUCTURE,
-                    "field is immutable, stored is %s %s: edit the referenced object instead, or add another MachinePool"
-                        .formatted(old.path("kind").asText(), old.path("name").asText())));
+        .ifPresent(old ->
+            problems.forbidden(
+                INFRASTRUCTURE,
+                "field is immutable, stored is %s %s: edit the referenced object instead, or add another MachinePool"
+                    .formatted(old.path("kind").asText(), old.path("name").asText())));
   }
 
   private static void refuseTemplate(ObjectNode object, String path, Problems problems) {

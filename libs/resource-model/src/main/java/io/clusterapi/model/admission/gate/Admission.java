@@ -273,10 +273,9 @@ public final class Admission {
   private static boolean onlyLeaving(ObjectNode object, Optional<ObjectNode> existing) {
     return existing
         .filter(old -> old.path("metadata").hasNonNull("deletionTimestamp"))
-        .filter(
-            old ->
-                Stream.of("spec", "rules", "roleRef", "subjects")
-                    .allMatch(part -> old.path(part).equals(object.path(part))))
+        .filter(old ->
+            Stream.of("spec", "rules", "roleRef", "subjects")
+                .allMatch(part -> old.path(part).equals(object.path(part))))
         .isPresent();
   }
 }

@@ -14,9 +14,7 @@ public final class KubeadmConfigRules implements Rules {
     // Upstream's controllers and tools make such edits, so a refusal would stop them.
     BootstrapEdits.findLate(object, existing).stream()
         .findFirst()
-        .ifPresent(
-            field ->
-                problems.warn(
-                    field + " has no effect on the instance: " + BootstrapEdits.TOO_LATE));
+        .ifPresent(field ->
+            problems.warn(field + " has no effect on the instance: " + BootstrapEdits.TOO_LATE));
   }
 }

@@ -70,10 +70,9 @@ public final class KubeadmControlPlaneRules implements Rules {
     // An object that was stored with such a flag must stay writable, for its finalizers too.
     if (existing.map(old -> removedFlags(old).isEmpty()).orElse(true)) {
       removedFlags(object)
-          .forEach(
-              use ->
-                  problems.forbidden(
-                      "spec.kubeadmConfigSpec." + use.field() + use.element(), use.message()));
+          .forEach(use ->
+              problems.forbidden(
+                  "spec.kubeadmConfigSpec." + use.field() + use.element(), use.message()));
     }
   }
 

@@ -81,12 +81,11 @@ public final class LateEdits {
         .map(Map.Entry::getKey)
         .distinct()
         .filter(field -> !isChanged(join + field) && !isChanged(join + "controlPlane/" + field))
-        .forEach(
-            field ->
-                warnIfChanged(
-                    init + field,
-                    "this initConfiguration field is used only when the cluster is created or restored."
-                        + " Machines that join later use joinConfiguration"));
+        .forEach(field ->
+            warnIfChanged(
+                init + field,
+                "this initConfiguration field is used only when the cluster is created or restored."
+                    + " Machines that join later use joinConfiguration"));
     warnIfChanged(join + "discovery", ONLY_NEW);
   }
 

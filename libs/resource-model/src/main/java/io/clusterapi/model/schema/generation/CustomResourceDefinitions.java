@@ -139,14 +139,13 @@ public final class CustomResourceDefinitions {
       builder.withNewStatus().endStatus();
     }
     kind.scale()
-        .ifPresent(
-            scale ->
-                builder
-                    .withNewScale()
-                    .withSpecReplicasPath(scale.specReplicasPath())
-                    .withStatusReplicasPath(scale.statusReplicasPath())
-                    .withLabelSelectorPath(scale.labelSelectorPath())
-                    .endScale());
+        .ifPresent(scale ->
+            builder
+                .withNewScale()
+                .withSpecReplicasPath(scale.specReplicasPath())
+                .withStatusReplicasPath(scale.statusReplicasPath())
+                .withLabelSelectorPath(scale.labelSelectorPath())
+                .endScale());
     return builder.build();
   }
 

@@ -94,21 +94,19 @@ public class HistoryReader {
             + " from HistoryExtentEntity e where "
             + OF_CLUSTER;
     return select(extent, cluster, 1)
-        .chain(
-            rows ->
-                select(LIFETIMES.formatted(OF_CLUSTER), cluster, Integer.MAX_VALUE)
-                    .map(
-                        clusters ->
-                            new KeptHistory(
-                                namespace,
-                                name,
-                                retention,
-                                clock.instant(),
-                                rows.isEmpty() ? Instant.EPOCH : (Instant) rows.getFirst()[0],
-                                clusters.stream().map(HistoryReader::toLifetime).toList(),
-                                rows.isEmpty() || rows.getFirst()[1] == null
-                                    ? 0
-                                    : (Long) rows.getFirst()[1])));
+        .chain(rows ->
+            select(LIFETIMES.formatted(OF_CLUSTER), cluster, Integer.MAX_VALUE)
+                .map(clusters ->
+                    new KeptHistory(
+                        namespace,
+                        name,
+                        retention,
+                        clock.instant(),
+                        rows.isEmpty() ? Instant.EPOCH : (Instant) rows.getFirst()[0],
+                        clusters.stream().map(HistoryReader::toLifetime).toList(),
+                        rows.isEmpty() || rows.getFirst()[1] == null
+                            ? 0
+                            : (Long) rows.getFirst()[1])));
   }
 
   /**
@@ -201,24 +199,21 @@ public class HistoryReader {
                 .formatted(OF_CLUSTER),
             Map.of("namespace", history.namespace(), "cluster", history.name(), "ids", ids),
             limit)
-        .map(
-            states ->
-                new Objects(
-                    states.stream().map(row -> Entry.parse((String) row[1])).toList(), lastUid));
+        .map(states ->
+            new Objects(
+                states.stream().map(row -> Entry.parse((String) row[1])).toList(), lastUid));
   }
 
   private Uni<List<Object[]>> select(String query, Map<String, Object> values, int limit) {
     return sessions
-        .read(
-            () ->
-                Panache.getSession()
-                    .chain(
-                        session -> {
-                          Mutiny.SelectionQuery<Object[]> selection =
-                              session.createSelectionQuery(query, Object[].class);
-                          values.forEach(selection::setParameter);
-                          return selection.setMaxResults(limit).getResultList();
-                        }))
+        .read(() ->
+            Panache.getSession()
+                .chain(session -> {
+                  Mutiny.SelectionQuery<Object[]> selection =
+                      session.createSelectionQuery(query, Object[].class);
+                  values.forEach(selection::setParameter);
+                  return selection.setMaxResults(limit).getResultList();
+                }))
         .plug(read -> sessions.asReader(values.getOrDefault("namespace", "").toString(), read));
   }
 

@@ -75,20 +75,18 @@ public class PersonDirectory {
     String[] ids =
         authors.stream().map(one -> "person " + userOf(one)).distinct().toArray(String[]::new);
     return select(READ, Tuple.tuple().addArrayOfString(ids))
-        .map(
-            people -> {
-              Map<String, JsonNode> names =
-                  people.stream()
-                      .collect(
-                          Collectors.toMap(
-                              PersonDirectory::userOf, one -> one.path("displayName")));
-              for (ObjectNode author : authors) {
-                if (names.containsKey(userOf(author))) {
-                  author.set("displayName", names.get(userOf(author)));
-                }
-              }
-              return items;
-            });
+        .map(people -> {
+          Map<String, JsonNode> names =
+              people.stream()
+                  .collect(
+                      Collectors.toMap(PersonDirectory::userOf, one -> one.path("displayName")));
+          for (ObjectNode author : authors) {
+            if (names.containsKey(userOf(author))) {
+              author.set("displayName", names.get(userOf(author)));
+            }
+          }
+          return items;
+        });
   }
 
   private static String userOf(JsonNode person) {
@@ -98,11 +96,10 @@ public class PersonDirectory {
   private Uni<List<ObjectNode>> select(String statement, Tuple values) {
     return pool.preparedQuery(statement)
         .execute(values)
-        .map(
-            rows -> {
-              List<ObjectNode> people = new ArrayList<>();
-              rows.forEach(row -> people.add(Entry.parse(row.getString(0))));
-              return people;
-            });
+        .map(rows -> {
+          List<ObjectNode> people = new ArrayList<>();
+          rows.forEach(row -> people.add(Entry.parse(row.getString(0))));
+          return people;
+        });
   }
 }

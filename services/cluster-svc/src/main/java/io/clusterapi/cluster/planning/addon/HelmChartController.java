@@ -58,11 +58,10 @@ public final class HelmChartController implements Controller<HelmChartProxy> {
   static Optional<String> findVersion(HelmChartProxy chart) {
     return Optional.ofNullable(chart.getSpec().version)
         .filter(EXACT.asMatchPredicate())
-        .or(
-            () ->
-                Optional.ofNullable(chart.getStatus())
-                    .filter(status -> fingerprint(chart).equals(status.resolvedFor))
-                    .map(status -> status.resolvedVersion));
+        .or(() ->
+            Optional.ofNullable(chart.getStatus())
+                .filter(status -> fingerprint(chart).equals(status.resolvedFor))
+                .map(status -> status.resolvedVersion));
   }
 
   private static String fingerprint(HelmChartProxy chart) {
@@ -111,12 +110,11 @@ public final class HelmChartController implements Controller<HelmChartProxy> {
         .forEach(Operation::forget);
     Optional<String> version =
         findVersion(chart)
-            .or(
-                () ->
-                    lookup
-                        .state()
-                        .flatMap(OperationState::result)
-                        .map(result -> StoredJson.read(result, String.class)));
+            .or(() ->
+                lookup
+                    .state()
+                    .flatMap(OperationState::result)
+                    .map(result -> StoredJson.read(result, String.class)));
     if (version.isPresent()) {
       chart.getStatus().resolvedVersion = version.get();
       chart.getStatus().resolvedFor = fingerprint(chart);
@@ -148,9 +146,8 @@ public final class HelmChartController implements Controller<HelmChartProxy> {
     chart.getStatus().matchingClusters =
         releases.stream()
             .limit(MOST_LISTED)
-            .map(
-                release ->
-                    HelmReleaseProxySpec.ClusterName.of(own.getNamespace(), release.cluster()))
+            .map(release ->
+                HelmReleaseProxySpec.ClusterName.of(own.getNamespace(), release.cluster()))
             .toList();
     List<ChartReleases.Release> current =
         releases.stream().filter(release -> release.generation() == own.getGeneration()).toList();
@@ -176,7 +173,8 @@ public final class HelmChartController implements Controller<HelmChartProxy> {
           scope,
           false,
           open.getFirst().reason(),
-          "%s. Cluster %s: %s".formatted(count, open.getFirst().cluster(), open.getFirst().message()));
+          "%s. Cluster %s: %s"
+              .formatted(count, open.getFirst().cluster(), open.getFirst().message()));
     } else {
       boolean ready = current.size() == releases.size();
       show(

@@ -99,12 +99,11 @@ final class ReleaseClaims {
     return wanted()
         .filter(other -> other.name().equals(scope.memory().possibleSuccessor))
         .findFirst()
-        .or(
-            () ->
-                wanted()
-                    .filter(other -> other.anyName() && couldSucceed(own, other))
-                    .filter(other -> !seemsRenamed(own, other))
-                    .findFirst());
+        .or(() ->
+            wanted()
+                .filter(other -> other.anyName() && couldSucceed(own, other))
+                .filter(other -> !seemsRenamed(own, other))
+                .findFirst());
   }
 
   /** A chart that has yet to fetch its archive for a release of another name. */
@@ -166,10 +165,9 @@ final class ReleaseClaims {
     return charts.stream()
         .filter(chart::replaces)
         .findFirst()
-        .flatMap(
-            former ->
-                findRelease(former)
-                    .or(() -> Optional.of(former.place()).filter(_ -> former.isWanted())))
+        .flatMap(former ->
+            findRelease(former)
+                .or(() -> Optional.of(former.place()).filter(_ -> former.isWanted())))
         .filter(place -> place.namespace().equals(chart.place().namespace()));
   }
 
@@ -189,10 +187,9 @@ final class ReleaseClaims {
     boolean contested =
         wanted()
             .filter(other -> !other.name().equals(chart.name()))
-            .anyMatch(
-                other ->
-                    other.replaces(former)
-                        || (couldSucceed(former, other) && seemsRenamed(former, other)));
+            .anyMatch(other ->
+                other.replaces(former)
+                    || (couldSucceed(former, other) && seemsRenamed(former, other)));
     return contested ? Optional.empty() : findRelease(former);
   }
 
@@ -224,20 +221,17 @@ final class ReleaseClaims {
     }
     return findRelease(former)
         .filter(place -> place.namespace().equals(successor.place().namespace()))
-        .filter(
-            place ->
-                wanted()
-                    .noneMatch(other -> findAdopted(other).orElse(other.place()).equals(place)));
+        .filter(place ->
+            wanted().noneMatch(other -> findAdopted(other).orElse(other.place()).equals(place)));
   }
 
   private boolean isContested(ChartView chart) {
     return wanted()
-        .anyMatch(
-            other ->
-                !other.name().equals(chart.name())
-                    && other.chartName().equals(chart.chartName())
-                    && other.place().namespace().equals(chart.place().namespace())
-                    && isNew(other));
+        .anyMatch(other ->
+            !other.name().equals(chart.name())
+                && other.chartName().equals(chart.chartName())
+                && other.place().namespace().equals(chart.place().namespace())
+                && isNew(other));
   }
 
   private boolean isNew(ChartView chart) {
@@ -276,9 +270,8 @@ final class ReleaseClaims {
         && adopted.chartName().equals(chart.chartName())
         && wanted()
             .filter(other -> !other.name().equals(chart.name()))
-            .noneMatch(
-                other ->
-                    other.place().equals(adopted.place()) || hasDeployed(other, adopted.place()));
+            .noneMatch(other ->
+                other.place().equals(adopted.place()) || hasDeployed(other, adopted.place()));
   }
 
   private boolean isOwn(ChartView chart) {

@@ -34,11 +34,10 @@ record ReleaseHolds(ReleaseScope scope, Cluster cluster, ChartView chart, Releas
     Optional<ChartView> owner =
         claims
             .findPredecessor()
-            .or(
-                () ->
-                    Optional.of(chart)
-                        .filter(_ -> scope.memory().deployedChart != null)
-                        .filter(_ -> claims.place().equals(scope.memory().deployed)));
+            .or(() ->
+                Optional.of(chart)
+                    .filter(_ -> scope.memory().deployedChart != null)
+                    .filter(_ -> claims.place().equals(scope.memory().deployed)));
     return owner.flatMap(former -> findReplacementHold(former, chart, claims.place()));
   }
 
@@ -73,18 +72,15 @@ record ReleaseHolds(ReleaseScope scope, Cluster cluster, ChartView chart, Releas
     }
     return claims
         .findNamedSuccessor()
-        .map(
-            next ->
-                "the annotation %s of HelmChartProxy %s refers to this release"
-                    .formatted(ReleaseAdoption.REPLACES, next.name()))
-        .or(
-            () ->
-                claims
-                    .findPossibleSuccessor()
-                    .map(
-                        next ->
-                            "HelmChartProxy %s may be intended to replace this release"
-                                .formatted(next.name())));
+        .map(next ->
+            "the annotation %s of HelmChartProxy %s refers to this release"
+                .formatted(ReleaseAdoption.REPLACES, next.name()))
+        .or(() ->
+            claims
+                .findPossibleSuccessor()
+                .map(next ->
+                    "HelmChartProxy %s may be intended to replace this release"
+                        .formatted(next.name())));
   }
 
   private Optional<String> askGuard(ChartView owner) {

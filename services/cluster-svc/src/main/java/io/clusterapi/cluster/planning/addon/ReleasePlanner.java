@@ -28,32 +28,28 @@ public final class ReleasePlanner implements ClusterPlanner {
     Cluster cluster = snapshot.named(Cluster.class, snapshot.cluster()).orElse(null);
     if (cluster == null) {
       return releases.stream()
-          .<Effect>map(
-              release ->
-                  new Effect.Delete(
-                      release, new Note(AddonReason.HelmReleaseDeleted, "the Cluster is gone")))
+          .<Effect>map(release ->
+              new Effect.Delete(
+                  release, new Note(AddonReason.HelmReleaseDeleted, "the Cluster is gone")))
           .toList();
     }
     return ChartView.read(cluster, snapshot).values().stream()
-        .filter(
-            chart ->
-                chart.isWanted()
-                    && !chart.paused()
-                    && !cluster.isMarkedForDeletion()
-                    && !Clusters.isPaused(cluster))
-        .filter(
-            chart ->
-                snapshot
-                    .named(HelmReleaseProxy.class, nameOf(chart.name(), snapshot.cluster()))
-                    .isEmpty())
-        .<Effect>map(
-            chart ->
-                new Effect.Create(
-                    newRelease(chart, cluster, snapshot),
-                    Note.of(
-                        AddonReason.PreparingToHelmInstall,
-                        "HelmChartProxy %s selects the Cluster",
-                        chart.name())))
+        .filter(chart ->
+            chart.isWanted()
+                && !chart.paused()
+                && !cluster.isMarkedForDeletion()
+                && !Clusters.isPaused(cluster))
+        .filter(chart ->
+            snapshot
+                .named(HelmReleaseProxy.class, nameOf(chart.name(), snapshot.cluster()))
+                .isEmpty())
+        .<Effect>map(chart ->
+            new Effect.Create(
+                newRelease(chart, cluster, snapshot),
+                Note.of(
+                    AddonReason.PreparingToHelmInstall,
+                    "HelmChartProxy %s selects the Cluster",
+                    chart.name())))
         .toList();
   }
 

@@ -127,11 +127,10 @@ final class ReleaseStep {
    */
   private boolean mustStop(Operation running) {
     return ReleaseScope.findChange(running)
-        .filter(
-            change ->
-                !obstacles.admit(Activity.Repair)
-                    || !holds.findObsolete().containsAll(change.obsolete())
-                    || (change.render() != null && isRevoked(change)))
+        .filter(change ->
+            !obstacles.admit(Activity.Repair)
+                || !holds.findObsolete().containsAll(change.obsolete())
+                || (change.render() != null && isRevoked(change)))
         .isPresent();
   }
 

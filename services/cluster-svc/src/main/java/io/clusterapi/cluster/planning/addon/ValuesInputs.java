@@ -45,10 +45,8 @@ final class ValuesInputs {
       Stream.concat(
               snapshot.view(ControlPlaneDesired.class).map(ControlPlaneDesired::getMeta).stream(),
               snapshot.view(InfraClusterDesired.class).map(InfraClusterDesired::getMeta).stream())
-          .forEach(
-              meta ->
-                  parts.add(
-                      describe(meta.getGeneration(), meta.getLabels(), meta.getAnnotations())));
+          .forEach(meta ->
+              parts.add(describe(meta.getGeneration(), meta.getLabels(), meta.getAnnotations())));
       if (template.contains("status")) {
         parts.add(
             Mapper.valueToTree(cluster.getStatus()).without(List.of("conditions", "deprecated")));

@@ -140,10 +140,8 @@ public final class CheckStep {
     boolean connected = ClusterSummary.of(cluster, snapshot).known().answered();
     return Conditions.get(cluster.getStatus().conditions, Clearance.CONDITION)
         .filter(_ -> sameRules && connected)
-        .map(
-            last ->
-                Conditions.of(
-                    last.getType(), last.getStatus(), last.getReason(), last.getMessage()))
+        .map(last ->
+            Conditions.of(last.getType(), last.getStatus(), last.getReason(), last.getMessage()))
         .orElseGet(() -> unknown(name(rules) + ": the cluster's objects have not been read yet"));
   }
 

@@ -186,10 +186,9 @@ final class ClearanceRound {
     boolean continues = last != null && last.endedAt() == null;
     Map<String, String> origins = new TreeMap<>(continues ? last.origins() : Map.of());
     owners.stream()
-        .filter(
-            owner ->
-                owner.report().origin() != null
-                    && !owner.report().origin().equals(owner.report().target()))
+        .filter(owner ->
+            owner.report().origin() != null
+                && !owner.report().origin().equals(owner.report().target()))
         .forEach(owner -> origins.put(owner.key(), owner.report().origin()));
     return new Change(
         pending.map(PendingChange::id).orElse(continues ? last.id() : ""),
@@ -226,10 +225,9 @@ final class ClearanceRound {
   private static boolean needsMachines(WorkersObserved observed) {
     return observed.getWorkers().getReplicas() < observed.getWorkers().getDesired()
         || observed.getConditions().stream()
-            .anyMatch(
-                condition ->
-                    condition.getType().equals("Remediating")
-                        && condition.getStatus() == ConditionStatus.TRUE);
+            .anyMatch(condition ->
+                condition.getType().equals("Remediating")
+                    && condition.getStatus() == ConditionStatus.TRUE);
   }
 
   /**
@@ -243,11 +241,10 @@ final class ClearanceRound {
     return pending.filter(next -> !next.rotates() && !next.id().equals(failed.id())).isPresent()
         && result.isPresent()
         && result.get().findings().stream()
-            .allMatch(
-                finding ->
-                    finding.known()
-                        && finding.rule().correctionsAfter() != null
-                        && hasCome(failingSince.plus(finding.rule().correctionsAfter())));
+            .allMatch(finding ->
+                finding.known()
+                    && finding.rule().correctionsAfter() != null
+                    && hasCome(failingSince.plus(finding.rule().correctionsAfter())));
   }
 
   private void noteCorrection(Clearance next) {

@@ -31,16 +31,11 @@ record PendingOwner(String key, boolean controlPlane, Checkpoint checkpoint, Rol
 
   private static Optional<PendingOwner> of(Meta meta, boolean controlPlane) {
     return Checkpoint.of(meta.getAnnotations())
-        .flatMap(
-            checkpoint ->
-                RolloutReport.of(meta.getAnnotations())
-                    .map(
-                        report ->
-                            new PendingOwner(
-                                meta.getKind() + " " + meta.getName(),
-                                controlPlane,
-                                checkpoint,
-                                report)));
+        .flatMap(checkpoint ->
+            RolloutReport.of(meta.getAnnotations())
+                .map(report ->
+                    new PendingOwner(
+                        meta.getKind() + " " + meta.getName(), controlPlane, checkpoint, report)));
   }
 
   boolean isAt(Checkpoint.Stage stage) {

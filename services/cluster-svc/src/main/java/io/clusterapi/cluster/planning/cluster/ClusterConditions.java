@@ -118,12 +118,11 @@ final class ClusterConditions {
               UnservedKinds.explain(spec.controlPlaneRef.apiGroup, spec.controlPlaneRef.kind)));
     }
     return findManagedFault(summary)
-        .or(
-            () ->
-                summary
-                    .workers()
-                    .flatMap(workers -> find(workers.getConditions(), Fault.TYPE))
-                    .map(fault -> mirrored(Fault.TYPE, fault, null)));
+        .or(() ->
+            summary
+                .workers()
+                .flatMap(workers -> find(workers.getConditions(), Fault.TYPE))
+                .map(fault -> mirrored(Fault.TYPE, fault, null)));
   }
 
   /**
@@ -133,9 +132,8 @@ final class ClusterConditions {
   private static Optional<Condition> findManagedFault(ClusterSummary summary) {
     return summary
         .controlPlane()
-        .filter(
-            plane ->
-                plane.getInitialized() && ManagedService.of(plane.getMeta().getKind()).isPresent())
+        .filter(plane ->
+            plane.getInitialized() && ManagedService.of(plane.getMeta().getKind()).isPresent())
         .flatMap(plane -> find(plane.getConditions(), "Ready"))
         .map(ready -> mirrored(Fault.TYPE, ready, null))
         .filter(ready -> ReasonCatalog.isFault(ready.getStatus(), ready.getReason()))
@@ -146,14 +144,12 @@ final class ClusterConditions {
     String running = summary.controlPlane().map(ControlPlaneObserved::getVersion).orElse("");
     return summary
         .controlPlaneDesired()
-        .flatMap(
-            plane ->
-                ManagedService.of(plane.getMeta().getKind())
-                    .filter(service -> service.isBehind(running, plane.getVersion()))
-                    .map(
-                        service ->
-                            "%s runs %s, %s required"
-                                .formatted(service.name(), running, plane.getVersion())));
+        .flatMap(plane ->
+            ManagedService.of(plane.getMeta().getKind())
+                .filter(service -> service.isBehind(running, plane.getVersion()))
+                .map(service ->
+                    "%s runs %s, %s required"
+                        .formatted(service.name(), running, plane.getVersion())));
   }
 
   private static boolean isInfrastructureUnserved(Cluster cluster, ClusterSummary summary) {
@@ -192,13 +188,12 @@ final class ClusterConditions {
         .infrastructure()
         .flatMap(infra -> find(infra.getConditions(), "Ready"))
         .map(ready -> mirrored(type, ready, ClusterReason.Ready))
-        .orElseGet(
-            () ->
-                Conditions.of(
-                    type,
-                    provisioned,
-                    (provisioned ? ClusterReason.Ready : ClusterReason.NotReady).name(),
-                    provisioned ? "" : kind + " status.initialization.provisioned is false"));
+        .orElseGet(() ->
+            Conditions.of(
+                type,
+                provisioned,
+                (provisioned ? ClusterReason.Ready : ClusterReason.NotReady).name(),
+                provisioned ? "" : kind + " status.initialization.provisioned is false"));
   }
 
   private static Condition controlPlaneInitialized(Cluster cluster, ClusterSummary summary) {
@@ -258,30 +253,26 @@ final class ClusterConditions {
         .controlPlane()
         .flatMap(control -> findOrReady(cluster, control, "Available"))
         .map(available -> mirrored(type, available, ClusterReason.Available))
-        .map(
-            available ->
-                summary.controlPlane().orElseThrow().getLost()
-                    ? ConditionCause.of(ConditionCause.Code.ControlPlaneLost).addTo(available)
-                    : available)
-        .orElseGet(
-            () ->
-                Conditions.of(
-                    type,
-                    initialized,
-                    (initialized ? ClusterReason.Available : ClusterReason.NotAvailable).name(),
-                    initialized
-                        ? ""
-                        : kind + " status.initialization.controlPlaneInitialized is false"));
+        .map(available ->
+            summary.controlPlane().orElseThrow().getLost()
+                ? ConditionCause.of(ConditionCause.Code.ControlPlaneLost).addTo(available)
+                : available)
+        .orElseGet(() ->
+            Conditions.of(
+                type,
+                initialized,
+                (initialized ? ClusterReason.Available : ClusterReason.NotAvailable).name(),
+                initialized
+                    ? ""
+                    : kind + " status.initialization.controlPlaneInitialized is false"));
   }
 
   /** A foreign control plane may have only Ready, and bridge-svc reports its obstacles there. */
   private static Optional<io.clusterapi.events.Condition> findOrReady(
       Cluster cluster, ControlPlaneObserved control, String type) {
     return find(control.getConditions(), type)
-        .or(
-            () ->
-                find(control.getConditions(), "Ready")
-                    .filter(_ -> hasForeignControlPlane(cluster)));
+        .or(() ->
+            find(control.getConditions(), "Ready").filter(_ -> hasForeignControlPlane(cluster)));
   }
 
   private static boolean hasForeignControlPlane(Cluster cluster) {
@@ -300,9 +291,8 @@ final class ClusterConditions {
         .controlPlane()
         .flatMap(control -> find(control.getConditions(), "MachinesUpToDate"))
         .map(condition -> mirrored(type, condition, ClusterReason.UpToDate))
-        .or(
-            () ->
-                findManagedLag(summary).map(lag -> Conditions.of(type, false, "NotUpToDate", lag)))
+        .or(() ->
+            findManagedLag(summary).map(lag -> Conditions.of(type, false, "NotUpToDate", lag)))
         .orElseGet(() -> workersCondition(summary, type));
   }
 
@@ -326,16 +316,15 @@ final class ClusterConditions {
         .controlPlane()
         .flatMap(control -> find(control.getConditions(), type))
         .map(condition -> mirrored(type, condition, null))
-        .map(
-            condition ->
-                Aggregate.ofNegative(type)
-                    .condition(
-                        type,
-                        List.of(
-                            Source.of(
-                                cluster.getSpec().controlPlaneRef.kind,
-                                cluster.getSpec().controlPlaneRef.name,
-                                List.of(condition)))))
+        .map(condition ->
+            Aggregate.ofNegative(type)
+                .condition(
+                    type,
+                    List.of(
+                        Source.of(
+                            cluster.getSpec().controlPlaneRef.kind,
+                            cluster.getSpec().controlPlaneRef.name,
+                            List.of(condition)))))
         .ifPresent(reports::add);
     summary
         .workers()
@@ -414,11 +403,10 @@ final class ClusterConditions {
     Function<Condition, Priority> usual = Priority.byPolarity(Set.copyOf(negative));
     boolean deleting = cluster.getMetadata().getDeletionTimestamp() != null;
     return Summary.of(types)
-        .priority(
-            condition ->
-                (deleting && Referenced.isMissing(condition)) || isUpgrade(condition)
-                    ? Priority.INFO
-                    : usual.apply(condition))
+        .priority(condition ->
+            (deleting && Referenced.isMissing(condition)) || isUpgrade(condition)
+                ? Priority.INFO
+                : usual.apply(condition))
         .condition("Available", cluster.getStatus().conditions);
   }
 

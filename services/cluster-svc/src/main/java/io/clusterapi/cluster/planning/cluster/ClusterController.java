@@ -142,13 +142,9 @@ public final class ClusterController implements Controller<Cluster> {
     }
     Optional<LifecycleHooks.Wait> wait =
         new LifecycleHooks(cluster, snapshot, plan).awaitDeletion();
-    wait.ifPresent(
-        found ->
-            ClusterConditions.setDeleting(
-                cluster,
-                snapshot.now(),
-                ClusterReason.WaitingForBeforeDeleteHook,
-                found.message()));
+    wait.ifPresent(found ->
+        ClusterConditions.setDeleting(
+            cluster, snapshot.now(), ClusterReason.WaitingForBeforeDeleteHook, found.message()));
     return wait.isEmpty();
   }
 
@@ -188,21 +184,20 @@ public final class ClusterController implements Controller<Cluster> {
             : summary.controlPlane().map(ControlPlaneObserved::getKubeconfigSecret);
     kubeconfig
         .filter(secret -> !secret.isEmpty())
-        .ifPresent(
-            secret ->
-                plan.effect(
-                    new Effect.Observe(
-                        cluster.getMetadata().getUid(),
-                        WORKLOAD,
-                        new WorkloadWatchRequest(
-                            secret,
-                            endpointText(cluster),
-                            snapshot
-                                .view(ResourceChanged.class, "Secret", secret)
-                                .map(ResourceChanged::getDigest)
-                                .orElse(""),
-                            summary.known(),
-                            Obstacles.readControlPlane(snapshot).restore() != null))));
+        .ifPresent(secret ->
+            plan.effect(
+                new Effect.Observe(
+                    cluster.getMetadata().getUid(),
+                    WORKLOAD,
+                    new WorkloadWatchRequest(
+                        secret,
+                        endpointText(cluster),
+                        snapshot
+                            .view(ResourceChanged.class, "Secret", secret)
+                            .map(ResourceChanged::getDigest)
+                            .orElse(""),
+                        summary.known(),
+                        Obstacles.readControlPlane(snapshot).restore() != null))));
     WorkloadPublisher.confirmNodes(cluster, snapshot).forEach(plan::effect);
   }
 
@@ -220,21 +215,20 @@ public final class ClusterController implements Controller<Cluster> {
     }
     summary
         .infrastructure()
-        .ifPresent(
-            infra -> {
-              copyEndpoint(cluster, infra.getControlPlaneEndpoint(), plan);
-              copyFailureDomains(cluster, infra);
-              if (infra.getProvisioned()
-                  && !Boolean.TRUE.equals(initialization.infrastructureProvisioned)) {
-                initialization.infrastructureProvisioned = true;
-                plan.because(
-                    Note.of(
-                        ClusterReason.InfrastructureReady,
-                        "%s %s is provisioned",
-                        infra.getMeta().getKind(),
-                        infra.getMeta().getName()));
-              }
-            });
+        .ifPresent(infra -> {
+          copyEndpoint(cluster, infra.getControlPlaneEndpoint(), plan);
+          copyFailureDomains(cluster, infra);
+          if (infra.getProvisioned()
+              && !Boolean.TRUE.equals(initialization.infrastructureProvisioned)) {
+            initialization.infrastructureProvisioned = true;
+            plan.because(
+                Note.of(
+                    ClusterReason.InfrastructureReady,
+                    "%s %s is provisioned",
+                    infra.getMeta().getKind(),
+                    infra.getMeta().getName()));
+          }
+        });
   }
 
   private static void copyControlPlaneStatus(
@@ -296,44 +290,40 @@ public final class ClusterController implements Controller<Cluster> {
     }
     cluster.getStatus().failureDomains =
         infra.getFailureDomains().stream()
-            .map(
-                domain -> {
-                  FailureDomain copy = new FailureDomain();
-                  copy.name = domain.getName();
-                  copy.controlPlane = domain.getControlPlane();
-                  copy.attributes =
-                      domain.getAttributes().isEmpty() ? null : domain.getAttributes();
-                  return copy;
-                })
+            .map(domain -> {
+              FailureDomain copy = new FailureDomain();
+              copy.name = domain.getName();
+              copy.controlPlane = domain.getControlPlane();
+              copy.attributes = domain.getAttributes().isEmpty() ? null : domain.getAttributes();
+              return copy;
+            })
             .toList();
   }
 
   private static void copyReplicaCounts(Cluster cluster, ClusterSummary summary) {
     summary
         .controlPlane()
-        .ifPresent(
-            controlPlane -> {
-              ClusterStatus.ControlPlane counts = new ClusterStatus.ControlPlane();
-              counts.desiredReplicas = controlPlane.getCounts().getDesired();
-              counts.replicas = controlPlane.getCounts().getReplicas();
-              counts.readyReplicas = controlPlane.getCounts().getReady();
-              counts.availableReplicas = controlPlane.getCounts().getAvailable();
-              counts.upToDateReplicas = controlPlane.getCounts().getUpToDate();
-              cluster.getStatus().controlPlane = counts;
-            });
+        .ifPresent(controlPlane -> {
+          ClusterStatus.ControlPlane counts = new ClusterStatus.ControlPlane();
+          counts.desiredReplicas = controlPlane.getCounts().getDesired();
+          counts.replicas = controlPlane.getCounts().getReplicas();
+          counts.readyReplicas = controlPlane.getCounts().getReady();
+          counts.availableReplicas = controlPlane.getCounts().getAvailable();
+          counts.upToDateReplicas = controlPlane.getCounts().getUpToDate();
+          cluster.getStatus().controlPlane = counts;
+        });
     summary
         .workers()
-        .ifPresent(
-            workers -> {
-              ClusterStatus.Workers counts = new ClusterStatus.Workers();
-              counts.desiredReplicas = workers.getWorkers().getDesired();
-              counts.replicas = workers.getWorkers().getReplicas();
-              counts.readyReplicas = workers.getWorkers().getReady();
-              counts.availableReplicas = workers.getWorkers().getAvailable();
-              counts.upToDateReplicas = workers.getWorkers().getUpToDate();
-              counts.versions = statusVersions(workers.getVersions());
-              cluster.getStatus().workers = counts;
-            });
+        .ifPresent(workers -> {
+          ClusterStatus.Workers counts = new ClusterStatus.Workers();
+          counts.desiredReplicas = workers.getWorkers().getDesired();
+          counts.replicas = workers.getWorkers().getReplicas();
+          counts.readyReplicas = workers.getWorkers().getReady();
+          counts.availableReplicas = workers.getWorkers().getAvailable();
+          counts.upToDateReplicas = workers.getWorkers().getUpToDate();
+          counts.versions = statusVersions(workers.getVersions());
+          cluster.getStatus().workers = counts;
+        });
   }
 
   /** The versions that kubelets report, oldest first; null for none. */
@@ -345,13 +335,12 @@ public final class ClusterController implements Controller<Cluster> {
                 Comparator.<String, Semver>comparing(Semver::parse)
                     .thenComparing(Comparator.naturalOrder()))
             .limit(MAX_VERSIONS)
-            .map(
-                version -> {
-                  StatusVersion entry = new StatusVersion();
-                  entry.version = version;
-                  entry.replicas = replicas.get(version);
-                  return entry;
-                })
+            .map(version -> {
+              StatusVersion entry = new StatusVersion();
+              entry.version = version;
+              entry.replicas = replicas.get(version);
+              return entry;
+            })
             .toList();
     return versions.isEmpty() ? null : versions;
   }

@@ -118,14 +118,11 @@ public final class FreshnessStep {
     }
     return used.stream()
         .min(Comparator.comparing(Image::created))
-        .map(
-            image ->
-                Dated.of(image.name(), image.created().truncatedTo(ChronoUnit.SECONDS).toString()))
-        .filter(
-            image ->
-                oldestMachine == null
-                    || !Instant.parse(image.createdAt)
-                        .isAfter(Instant.parse(oldestMachine.createdAt)));
+        .map(image ->
+            Dated.of(image.name(), image.created().truncatedTo(ChronoUnit.SECONDS).toString()))
+        .filter(image ->
+            oldestMachine == null
+                || !Instant.parse(image.createdAt).isAfter(Instant.parse(oldestMachine.createdAt)));
   }
 
   private static void addPresence(ClusterFreshness freshness, List<Lookup> lookups) {

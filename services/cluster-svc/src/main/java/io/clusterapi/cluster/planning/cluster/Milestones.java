@@ -117,11 +117,9 @@ final class Milestones {
             && Serving.of(cluster).workers() < before.workers())
         || Stream.ofNullable(cluster.getSpec().availabilityGates)
             .flatMap(List::stream)
-            .anyMatch(
-                gate ->
-                    Conditions.status(conditions, gate.conditionType)
-                        .equals(
-                            "Negative".equals(gate.polarity) ? Conditions.TRUE : Conditions.FALSE));
+            .anyMatch(gate ->
+                Conditions.status(conditions, gate.conditionType)
+                    .equals("Negative".equals(gate.polarity) ? Conditions.TRUE : Conditions.FALSE));
   }
 
   private void followLoss() {
@@ -210,12 +208,10 @@ final class Milestones {
         .filter(_ -> !plane.getMeta().getAnnotations().containsKey(RolloutAnnotations.HELD_AT))
         .filter(
             _ -> RolloutStep.stateOf(cluster).flatMap(ClusterRollout::describeEditWait).isEmpty())
-        .flatMap(
-            desired ->
-                findRollout(plane)
-                    .filter(
-                        generation ->
-                            generation == 0 || generation >= desired.getMeta().getGeneration()))
+        .flatMap(desired ->
+            findRollout(plane)
+                .filter(generation ->
+                    generation == 0 || generation >= desired.getMeta().getGeneration()))
         .isPresent();
   }
 

@@ -64,11 +64,10 @@ final class NetworkCondition {
     }
     summary
         .infrastructure()
-        .ifPresent(
-            infra ->
-                ClusterConditions.find(infra.getConditions(), Reconciling.NETWORK)
-                    .map(found -> infra.getMeta().getKind() + " " + found.getMessage())
-                    .ifPresent(differences::add));
+        .ifPresent(infra ->
+            ClusterConditions.find(infra.getConditions(), Reconciling.NETWORK)
+                .map(found -> infra.getMeta().getKind() + " " + found.getMessage())
+                .ifPresent(differences::add));
     status.conditions =
         differences.isEmpty()
             ? Conditions.remove(status.conditions, Reconciling.NETWORK)

@@ -29,15 +29,14 @@ final class PendingReports {
       return reported;
     }
     return findDue(applied, summary)
-        .map(
-            key ->
-                Conditions.of(
-                    TYPE,
-                    Conditions.UNKNOWN,
-                    TYPE + "Unknown",
-                    "Waiting for "
-                        + TopologyState.withoutUid(key)
-                        + " to report its status after the change"))
+        .map(key ->
+            Conditions.of(
+                TYPE,
+                Conditions.UNKNOWN,
+                TYPE + "Unknown",
+                "Waiting for "
+                    + TopologyState.withoutUid(key)
+                    + " to report its status after the change"))
         .orElse(reported);
   }
 
@@ -53,13 +52,12 @@ final class PendingReports {
           .forEach(key -> wanted.putIfAbsent(key, 0L));
     }
     return wanted.keySet().stream()
-        .filter(
-            key ->
-                isWorkers(key)
-                    ? counted
-                        .filter(all -> lags(all.getOrDefault(uid(key), 0L), wanted.get(key)))
-                        .isPresent()
-                    : controlPlaneLags(summary, uid(key), wanted.get(key)))
+        .filter(key ->
+            isWorkers(key)
+                ? counted
+                    .filter(all -> lags(all.getOrDefault(uid(key), 0L), wanted.get(key)))
+                    .isPresent()
+                : controlPlaneLags(summary, uid(key), wanted.get(key)))
         .findFirst();
   }
 
@@ -73,10 +71,8 @@ final class PendingReports {
         .filter(plane -> plane.getMeta().getUid().equals(uid))
         .flatMap(plane -> plane.getConditions().stream())
         .filter(condition -> condition.getType().equals(TYPE))
-        .anyMatch(
-            condition ->
-                condition.getObservedGeneration() > 0
-                    && condition.getObservedGeneration() < wanted);
+        .anyMatch(condition ->
+            condition.getObservedGeneration() > 0 && condition.getObservedGeneration() < wanted);
   }
 
   private static boolean isWorkers(String key) {

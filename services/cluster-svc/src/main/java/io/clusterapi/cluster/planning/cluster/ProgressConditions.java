@@ -57,13 +57,12 @@ final class ProgressConditions {
     return summary
         .workers()
         .flatMap(workers -> ClusterConditions.find(workers.getConditions(), Reconciling.TYPE))
-        .map(
-            found ->
-                Conditions.of(
-                    Reconciling.TYPE,
-                    found.getStatus() == ConditionStatus.TRUE,
-                    found.getReason(),
-                    found.getMessage()))
+        .map(found ->
+            Conditions.of(
+                Reconciling.TYPE,
+                found.getStatus() == ConditionStatus.TRUE,
+                found.getReason(),
+                found.getMessage()))
         .or(() -> summary.controlPlane().flatMap(ProgressConditions::findDoubt))
         .or(() -> NetworkCondition.findUnverified(cluster, summary));
   }
@@ -73,17 +72,15 @@ final class ProgressConditions {
     return ClusterConditions.find(plane.getConditions(), "Paused")
         .filter(paused -> paused.getStatus() == ConditionStatus.TRUE)
         .map(_ -> Reconciling.ofPausedPart(title))
-        .or(
-            () ->
-                ClusterConditions.find(plane.getConditions(), "AddOnsUpToDate")
-                    .filter(addOns -> addOns.getStatus() == ConditionStatus.FALSE)
-                    .map(
-                        addOns ->
-                            Conditions.of(
-                                Reconciling.TYPE,
-                                false,
-                                "NotUpToDate",
-                                title + " cannot update an add-on:\n" + addOns.getMessage())));
+        .or(() ->
+            ClusterConditions.find(plane.getConditions(), "AddOnsUpToDate")
+                .filter(addOns -> addOns.getStatus() == ConditionStatus.FALSE)
+                .map(addOns ->
+                    Conditions.of(
+                        Reconciling.TYPE,
+                        false,
+                        "NotUpToDate",
+                        title + " cannot update an add-on:\n" + addOns.getMessage())));
   }
 
   /** Whether the parts' reports are about the Cluster's present spec. */

@@ -93,11 +93,10 @@ public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<Strin
   public static Set<String> findNamed(ClusterClassSpec spec) {
     Stream<String> ofPatches =
         ClassVariables.findExternal(spec).stream()
-            .flatMap(
-                patch ->
-                    Stream.of(
-                        patch.external.generatePatchesExtension,
-                        patch.external.validateTopologyExtension))
+            .flatMap(patch ->
+                Stream.of(
+                    patch.external.generatePatchesExtension,
+                    patch.external.validateTopologyExtension))
             .filter(handler -> handler != null);
     return Stream.concat(ofPatches, UpgradeRoute.findHandler(spec).stream())
         .map(ExtensionRegistry::extensionOf)
@@ -123,16 +122,15 @@ public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<Strin
     List<ExtensionCall> calls = new ArrayList<>();
     for (ExtensionConfig extension : extensions) {
       findHandlers(extension, call.hook()::equals)
-          .forEach(
-              handler ->
-                  calls.add(
-                      new ExtensionCall(
-                          extension.getMetadata().getName(),
-                          handler,
-                          call,
-                          "",
-                          subject.getMetadata().getNamespace(),
-                          subject.getMetadata().getName())));
+          .forEach(handler ->
+              calls.add(
+                  new ExtensionCall(
+                      extension.getMetadata().getName(),
+                      handler,
+                      call,
+                      "",
+                      subject.getMetadata().getNamespace(),
+                      subject.getMetadata().getName())));
     }
     return calls;
   }
@@ -140,10 +138,9 @@ public record ExtensionRegistry(List<ExtensionConfig> extensions, Optional<Strin
   /** The revisions of the called extensions. */
   public List<String> revisions(List<ExtensionCall> calls) {
     return extensions.stream()
-        .filter(
-            extension ->
-                calls.stream()
-                    .anyMatch(call -> call.extension().equals(extension.getMetadata().getName())))
+        .filter(extension ->
+            calls.stream()
+                .anyMatch(call -> call.extension().equals(extension.getMetadata().getName())))
         .map(ExtensionRegistry::revision)
         .toList();
   }

@@ -116,13 +116,12 @@ public final class ExtensionRounds {
   private static List<Answer> readAnswers(List<OperationState> round) {
     return round.stream()
         .sorted(Comparator.comparing(OperationState::id))
-        .map(
-            operation ->
-                operation
-                    .result()
-                    .map(result -> StoredJson.read(result, Answer.class))
-                    .orElseGet(
-                        () -> new Answer(operation.problem().orElseThrow().message(), "", 0, null)))
+        .map(operation ->
+            operation
+                .result()
+                .map(result -> StoredJson.read(result, Answer.class))
+                .orElseGet(
+                    () -> new Answer(operation.problem().orElseThrow().message(), "", 0, null)))
         .toList();
   }
 }

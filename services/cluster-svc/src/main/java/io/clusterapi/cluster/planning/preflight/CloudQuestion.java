@@ -62,10 +62,8 @@ public final class CloudQuestion {
       MachineGroup machines = group.machines();
       Optional<ObjectNode> object =
           infrastructure.stream()
-              .filter(
-                  one ->
-                      UpgradeStep.is(
-                          one, machines.infrastructureKind(), machines.infrastructureName()))
+              .filter(one ->
+                  UpgradeStep.is(one, machines.infrastructureKind(), machines.infrastructureName()))
               .findFirst()
               .map(found -> withImage(found, group, request));
       object.ifPresent(objects::add);
@@ -207,18 +205,14 @@ public final class CloudQuestion {
             .filter(image -> image.group.equals(group.machines().name()))
             .findFirst();
     if (path.isEmpty() || given.isEmpty()) {
-      given.ifPresent(
-          image ->
-              remarks.add(
-                  unused(
-                      image,
-                      "the machine template of that group does not specify an image to replace")));
-      path.ifPresent(
-          field ->
-              remarkOnOldImage(
-                  ProviderCatalog.machineSpec(object).at(field).asText(),
-                  group,
-                  request.running()));
+      given.ifPresent(image ->
+          remarks.add(
+              unused(
+                  image,
+                  "the machine template of that group does not specify an image to replace")));
+      path.ifPresent(field ->
+          remarkOnOldImage(
+              ProviderCatalog.machineSpec(object).at(field).asText(), group, request.running()));
       return object;
     }
     ObjectNode copy = object.deepCopy();
@@ -239,11 +233,10 @@ public final class CloudQuestion {
     MachineGroup next = group.machines();
     boolean keepsTemplate =
         MachineGroup.of(group.stored())
-            .filter(
-                old ->
-                    !old.version().equals(next.version())
-                        && old.infrastructureName().equals(next.infrastructureName())
-                        && old.infrastructureKind().endsWith("Template"))
+            .filter(old ->
+                !old.version().equals(next.version())
+                    && old.infrastructureName().equals(next.infrastructureName())
+                    && old.infrastructureKind().endsWith("Template"))
             .isPresent();
     boolean namesOld =
         Versions.isOlder(running, next.version())

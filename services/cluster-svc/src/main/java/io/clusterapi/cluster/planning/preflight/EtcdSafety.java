@@ -29,9 +29,8 @@ public record EtcdSafety(Cluster cluster, KubeadmControlPlane controlPlane) {
   public static Optional<EtcdSafety> of(Cluster cluster, List<ObjectNode> groups) {
     return groups.stream()
         .filter(CurrentTopology::isControlPlane)
-        .filter(
-            plane ->
-                plane.at("/spec/kubeadmConfigSpec/clusterConfiguration/etcd/external").isEmpty())
+        .filter(plane ->
+            plane.at("/spec/kubeadmConfigSpec/clusterConfiguration/etcd/external").isEmpty())
         .findFirst()
         .map(plane -> new EtcdSafety(cluster, Mapper.fromTree(plane, KubeadmControlPlane.class)));
   }

@@ -40,14 +40,11 @@ public final class RemovedApis {
     this.request = request;
     this.servers = servers;
     this.now = now;
-    servers.forEach(
-        (server, usage) ->
-            usage
-                .apis()
-                .forEach(
-                    api ->
-                        uses.computeIfAbsent(api.name(), _ -> new TreeMap<>())
-                            .put(server, api)));
+    servers.forEach((server, usage) ->
+        usage
+            .apis()
+            .forEach(
+                api -> uses.computeIfAbsent(api.name(), _ -> new TreeMap<>()).put(server, api)));
   }
 
   public Map<String, Count> counts() {
@@ -102,9 +99,8 @@ public final class RemovedApis {
   private Count count(String name) {
     StringBuilder numbers = new StringBuilder();
     uses.get(name)
-        .forEach(
-            (server, api) ->
-                numbers.append(List.of(server, servers.get(server).startedAt(), api.requests())));
+        .forEach((server, api) ->
+            numbers.append(List.of(server, servers.get(server).startedAt(), api.requests())));
     String digest = ChildNames.token(numbers.toString());
     Count before = request.counts().get(name);
     boolean watched = uses.get(name).values().stream().anyMatch(ApiUsage.Api::watched);

@@ -49,13 +49,12 @@ public final class Skew {
             .toList();
     for (PlannedGroup group : versioned) {
       findGap(group.machines().version(), last.version(), allowed)
-          .ifPresent(
-              gap ->
-                  findings.add(
-                      UpgradeRisk.SKEW.failed(
-                          group.title(),
-                          gap,
-                          "Change " + group.machines().versionField().path() + " first")));
+          .ifPresent(gap ->
+              findings.add(
+                  UpgradeRisk.SKEW.failed(
+                      group.title(),
+                      gap,
+                      "Change " + group.machines().versionField().path() + " first")));
     }
     for (Survey.Kubelet kubelet : kubelets) {
       Optional<PlannedGroup> group =
@@ -63,17 +62,16 @@ public final class Skew {
       // A topology upgrades its workers in time. Other groups follow after the first step.
       if (group.filter(PlannedGroup::isOfTopology).isEmpty()) {
         findGap(kubelet.version(), group.isPresent() ? route.getFirst() : target, allowed)
-            .ifPresent(
-                gap ->
-                    findings.add(
-                        UpgradeRisk.SKEW.failed(
-                            "Node " + kubelet.node(),
-                            gap,
-                            group
-                                .map(one -> "Upgrade " + one.title() + " first")
-                                .orElse(
-                                    "Upgrade or remove the Node; no control plane or"
-                                        + " worker group manages it"))));
+            .ifPresent(gap ->
+                findings.add(
+                    UpgradeRisk.SKEW.failed(
+                        "Node " + kubelet.node(),
+                        gap,
+                        group
+                            .map(one -> "Upgrade " + one.title() + " first")
+                            .orElse(
+                                "Upgrade or remove the Node; no control plane or"
+                                    + " worker group manages it"))));
       }
     }
     return findings.isEmpty()

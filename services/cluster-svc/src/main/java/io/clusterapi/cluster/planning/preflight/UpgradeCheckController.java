@@ -173,12 +173,11 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
     String why = "Not checked: " + run.problem().map(OperationState.Problem::message).orElse("");
     return new PreflightOutcome(
         Stream.of(UpgradeRisk.values())
-            .map(
-                risk ->
-                    risk.unknown(
-                        "Cluster " + request.spec().clusterName,
-                        why,
-                        "Check that all services of the management plane are running"))
+            .map(risk ->
+                risk.unknown(
+                    "Cluster " + request.spec().clusterName,
+                    why,
+                    "Check that all services of the management plane are running"))
             .toList(),
         request.counts());
   }
@@ -191,14 +190,12 @@ public final class UpgradeCheckController implements Controller<UpgradeCheck> {
     }
     return describe(status, finding -> finding.blocks() && finding.waived == null)
         .map(text -> Progress.stalled(ClusterReason.PreflightFailed.name(), text))
-        .or(
-            () ->
-                describe(status, UpgradeFinding::blocks)
-                    .map(text -> Progress.ready(ClusterReason.PreflightWaived.name(), text)))
-        .or(
-            () ->
-                describe(status, finding -> UpgradeFinding.WARNING.equals(finding.result))
-                    .map(text -> Progress.ready(ClusterReason.PreflightWarning.name(), text)))
+        .or(() ->
+            describe(status, UpgradeFinding::blocks)
+                .map(text -> Progress.ready(ClusterReason.PreflightWaived.name(), text)))
+        .or(() ->
+            describe(status, finding -> UpgradeFinding.WARNING.equals(finding.result))
+                .map(text -> Progress.ready(ClusterReason.PreflightWarning.name(), text)))
         .orElse(
             Progress.ready(
                 ClusterReason.PreflightPassed.name(), "the pre-flight checks found no problems"));

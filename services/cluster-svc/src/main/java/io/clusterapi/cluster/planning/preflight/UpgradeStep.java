@@ -68,12 +68,11 @@ public record UpgradeStep(
 
   /** An object as the class would write it. */
   public Optional<ObjectNode> findPlanned(String kind, String name) {
-    return ofClass.flatMap(
-        planned ->
-            planned.plan().apply().stream()
-                .filter(object -> is(object, kind, name))
-                .findFirst()
-                .map(object -> apply(TopologyChange.same(planned.before(), object), object)));
+    return ofClass.flatMap(planned ->
+        planned.plan().apply().stream()
+            .filter(object -> is(object, kind, name))
+            .findFirst()
+            .map(object -> apply(TopologyChange.same(planned.before(), object), object)));
   }
 
   private static boolean deletes(PlannedCluster planned, JsonNode object) {
@@ -90,14 +89,13 @@ public record UpgradeStep(
   private static ObjectNode apply(Optional<ObjectNode> stored, ObjectNode fields) {
     return stored
         .map(old -> merge(old.deepCopy(), Conversion.toStorage(fields.deepCopy())))
-        .orElseGet(
-            () ->
-                Admission.admit(
-                        CurrentTopology.kindOf(fields),
-                        fields.deepCopy(),
-                        Optional.empty(),
-                        FieldValidation.STRICT)
-                    .object());
+        .orElseGet(() ->
+            Admission.admit(
+                    CurrentTopology.kindOf(fields),
+                    fields.deepCopy(),
+                    Optional.empty(),
+                    FieldValidation.STRICT)
+                .object());
   }
 
   private static ObjectNode merge(ObjectNode into, ObjectNode fields) {

@@ -70,10 +70,9 @@ public final class ResourceSetPlanner implements ClusterPlanner {
     if (found.isEmpty()) {
       // The binding is deleted with its Cluster, although the sets also own it and still exist.
       return snapshot.all(ClusterResourceSetBinding.class).stream()
-          .<Effect>map(
-              binding ->
-                  new Effect.Delete(
-                      binding, new Note(ClusterReason.DeletionCompleted, "the Cluster is gone")))
+          .<Effect>map(binding ->
+              new Effect.Delete(
+                  binding, new Note(ClusterReason.DeletionCompleted, "the Cluster is gone")))
           .toList();
     }
     Cluster cluster = found.get();
@@ -180,12 +179,11 @@ public final class ResourceSetPlanner implements ClusterPlanner {
           known.stream()
               .filter(row -> row.clusterResourceSetName.equals(name))
               .findFirst()
-              .orElseGet(
-                  () -> {
-                    ResourceSetBinding row = new ResourceSetBinding();
-                    row.clusterResourceSetName = name;
-                    return row;
-                  }));
+              .orElseGet(() -> {
+                ResourceSetBinding row = new ResourceSetBinding();
+                row.clusterResourceSetName = name;
+                return row;
+              }));
     }
     return rows;
   }
@@ -278,10 +276,9 @@ public final class ResourceSetPlanner implements ClusterPlanner {
   private static void addMissingRows(ResourceSetBinding row, ClusterResourceSet set) {
     List<ResourceBinding> resources =
         new ArrayList<>(row.resources == null ? List.of() : row.resources);
-    resources.removeIf(
-        entry ->
-            !Boolean.TRUE.equals(entry.applied)
-                && set.getSpec().resources.stream().noneMatch(reference -> isOf(entry, reference)));
+    resources.removeIf(entry ->
+        !Boolean.TRUE.equals(entry.applied)
+            && set.getSpec().resources.stream().noneMatch(reference -> isOf(entry, reference)));
     for (ResourceRef reference : set.getSpec().resources) {
       if (resources.stream().noneMatch(entry -> isOf(entry, reference))) {
         ResourceBinding missing = new ResourceBinding();
@@ -367,10 +364,9 @@ public final class ResourceSetPlanner implements ClusterPlanner {
       ResourceSetBinding row, ObjectNode request, ClusterSnapshot snapshot) {
     List<ResourceBinding> resources =
         new ArrayList<>(row.resources == null ? List.of() : row.resources);
-    resources.removeIf(
-        entry ->
-            entry.kind.equals(request.path("kind").asText())
-                && entry.name.equals(request.path("name").asText()));
+    resources.removeIf(entry ->
+        entry.kind.equals(request.path("kind").asText())
+            && entry.name.equals(request.path("name").asText()));
     ResourceBinding done = new ResourceBinding();
     done.kind = request.path("kind").asText();
     done.name = request.path("name").asText();

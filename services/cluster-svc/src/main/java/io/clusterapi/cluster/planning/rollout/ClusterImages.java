@@ -120,9 +120,8 @@ final class ClusterImages {
             .map(Image::name);
     return Stream.concat(ofCluster, ofStage)
         .filter(name -> !rules.skip().contains(name))
-        .filter(
-            name ->
-                lookup.find(name).filter(image -> image.presence() == Presence.Missing).isEmpty())
+        .filter(name ->
+            lookup.find(name).filter(image -> image.presence() == Presence.Missing).isEmpty())
         .findFirst();
   }
 
@@ -169,9 +168,8 @@ final class ClusterImages {
 
   /** A refresh of all owners has finished. Machines that it could not replace cause no other. */
   void markRolledOut() {
-    state.images.replaceAll(
-        (_, image) ->
-            new RefreshMember.Image(image.pinned(), image.since(), true, image.offered()));
+    state.images.replaceAll((_, image) ->
+        new RefreshMember.Image(image.pinned(), image.since(), true, image.offered()));
   }
 
   void write() {

@@ -56,16 +56,13 @@ final class DueReplacements {
                 .map(MachineDeploymentDesired::getMeta),
             snapshot.views(MachinePoolDesired.class).stream().map(MachinePoolDesired::getMeta))
         .flatMap(owners -> owners)
-        .forEach(
-            owner ->
-                RolloutReport.of(owner.getAnnotations())
-                    .ifPresent(
-                        report -> reports.put(owner.getKind() + " " + owner.getName(), report)));
+        .forEach(owner ->
+            RolloutReport.of(owner.getAnnotations())
+                .ifPresent(report -> reports.put(owner.getKind() + " " + owner.getName(), report)));
     for (HelmReleaseProxy release : snapshot.all(HelmReleaseProxy.class)) {
       RolloutReport.of(release.getMetadata().getAnnotations())
-          .ifPresent(
-              report ->
-                  reports.put(release.getKind() + " " + release.getMetadata().getName(), report));
+          .ifPresent(report ->
+              reports.put(release.getKind() + " " + release.getMetadata().getName(), report));
     }
     parts.values().forEach(part -> addPart(part, snapshot));
     reports.forEach(this::addReport);
@@ -180,10 +177,9 @@ final class DueReplacements {
   boolean hasMoreToBegin() {
     return parts.values().stream().anyMatch(PartRollout::pending)
         || reports.values().stream()
-            .anyMatch(
-                report ->
-                    report.state() == RolloutReport.State.Held
-                        || report.state() == RolloutReport.State.Rolling);
+            .anyMatch(report ->
+                report.state() == RolloutReport.State.Held
+                    || report.state() == RolloutReport.State.Rolling);
   }
 
   RolloutMemory admit() {

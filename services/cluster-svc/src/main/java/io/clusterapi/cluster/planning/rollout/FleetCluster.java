@@ -165,17 +165,9 @@ public record FleetCluster(
   /** The same Cluster with the turn of its refresh as its member. */
   Optional<FleetCluster> findRefresh() {
     return Optional.ofNullable(member.refresh)
-        .map(
-            refresh ->
-                new FleetCluster(
-                    namespace,
-                    name,
-                    labels,
-                    refresh.turn,
-                    obstacle,
-                    failedGate,
-                    healthSince,
-                    trouble));
+        .map(refresh ->
+            new FleetCluster(
+                namespace, name, labels, refresh.turn, obstacle, failedGate, healthSince, trouble));
   }
 
   /** Whether the pending change has yet to begin. */

@@ -149,11 +149,10 @@ final class FleetStatus {
     return stages.stream()
         .flatMap(stage -> stage.findUnenrolled().stream())
         .findFirst()
-        .map(
-            cluster ->
-                Progress.reconciling(
-                    StageReason.Enrolling.name(),
-                    round.name(cluster) + " is not controlled by this RolloutPolicy yet"));
+        .map(cluster ->
+            Progress.reconciling(
+                StageReason.Enrolling.name(),
+                round.name(cluster) + " is not controlled by this RolloutPolicy yet"));
   }
 
   private Progress judge(Optional<StageRound> current, List<Problem> failures, boolean stopped) {
@@ -207,17 +206,15 @@ final class FleetStatus {
                 failures.stream(),
                 stages.stream()
                     .flatMap(stage -> stage.findings().stream())
-                    .filter(
-                        finding ->
-                            failures.stream()
-                                .noneMatch(failure -> id.apply(failure).equals(id.apply(finding)))))
+                    .filter(finding ->
+                        failures.stream()
+                            .noneMatch(failure -> id.apply(failure).equals(id.apply(finding)))))
             .limit(MOST_PROBLEMS)
             .toList();
     problems.stream()
         .filter(problem -> !known.contains(id.apply(problem)))
-        .forEach(
-            problem ->
-                round.note(StageReason.valueOf(problem.reason), StageRound.describe(problem)));
+        .forEach(problem ->
+            round.note(StageReason.valueOf(problem.reason), StageRound.describe(problem)));
     status.problems = problems.isEmpty() ? null : problems;
   }
 

@@ -103,11 +103,10 @@ final class PermitStep {
     for (TemplateKey template : TemplateKey.all(ClassInUse.of(cluster, clusterClass.getSpec()))) {
       snapshot
           .sharedViewIn(own.getNamespace(), ResourceChanged.class, template.kind(), template.name())
-          .ifPresent(
-              view ->
-                  member.inputs.put(
-                      hash(own.getNamespace(), template.kind(), template.name()),
-                      hash(view.getDigest())));
+          .ifPresent(view ->
+              member.inputs.put(
+                  hash(own.getNamespace(), template.kind(), template.name()),
+                  hash(view.getDigest())));
     }
   }
 

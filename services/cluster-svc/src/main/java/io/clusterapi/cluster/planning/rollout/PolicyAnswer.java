@@ -63,10 +63,9 @@ record PolicyAnswer(
         stages.put(Rollouts.key(policy.getMetadata()), stage.get().name);
         permit =
             FleetRound.permitsOf(policy).stream()
-                .filter(
-                    one ->
-                        cluster.getName().equals(one.name)
-                            && cluster.getNamespace().equals(one.namespace))
+                .filter(one ->
+                    cluster.getName().equals(one.name)
+                        && cluster.getNamespace().equals(one.namespace))
                 .findFirst();
         refresh = RefreshRules.of(policy, stage.get());
         paused = permit.isPresent() && RolloutControls.isPaused(policy);

@@ -80,15 +80,12 @@ final class RefreshOwners {
   boolean haveFinished(MachineRefresh.Order order) {
     return order.owners().stream()
         .filter(owners::containsKey)
-        .allMatch(
-            name ->
-                owners
-                    .get(name)
-                    .report()
-                    .filter(
-                        report ->
-                            order.id().equals(report.order())
-                                && report.state() == RolloutReport.State.Done)
-                    .isPresent());
+        .allMatch(name ->
+            owners
+                .get(name)
+                .report()
+                .filter(report ->
+                    order.id().equals(report.order()) && report.state() == RolloutReport.State.Done)
+                .isPresent());
   }
 }

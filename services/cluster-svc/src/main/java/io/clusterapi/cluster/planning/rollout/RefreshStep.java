@@ -88,19 +88,18 @@ final class RefreshStep {
       // It is unknown which rules apply, so the pin stays and nothing is replaced.
       stop(cluster, member.get(), snapshot.now());
       return Optional.ofNullable(before)
-          .map(
-              _ ->
-                  last.change() == null
-                      ? last
-                      : new MachineRefresh(
-                          last.change(),
-                          last.cause(),
-                          last.machines(),
-                          last.reverting(),
-                          conflict.get(),
-                          last.order(),
-                          false,
-                          null));
+          .map(_ ->
+              last.change() == null
+                  ? last
+                  : new MachineRefresh(
+                      last.change(),
+                      last.cause(),
+                      last.machines(),
+                      last.reverting(),
+                      conflict.get(),
+                      last.order(),
+                      false,
+                      null));
     }
     Optional<PolicyAnswer> answer =
         member

@@ -128,10 +128,9 @@ public final class RolloutStep {
     RolloutMemory.Arrival arrival = due.change().map(edit -> name(edit, known)).orElse(null);
     Optional<PendingChange> edit =
         due.change()
-            .map(
-                found ->
-                    new PendingChange(
-                        arrival.id(), found.machines(), found.version(), found.returning()));
+            .map(found ->
+                new PendingChange(
+                    arrival.id(), found.machines(), found.version(), found.returning()));
     Optional<DueRotation> rotation = DueRotation.find(due.reports(), snapshot);
     RolloutFacts facts =
         chooseFirst(edit, rotation, due, known, TopologyStep.isAssessed(cluster, snapshot, memory));
@@ -203,10 +202,9 @@ public final class RolloutStep {
     boolean permitted = rotation.filter(found -> found.id().equals(known.rotation())).isPresent();
     boolean editFirst =
         rotation.isEmpty()
-            || edit.filter(
-                    found ->
-                        found.returning()
-                            || (permitted && PermitStep.isReleased(found, cluster, snapshot)))
+            || edit.filter(found ->
+                    found.returning()
+                        || (permitted && PermitStep.isReleased(found, cluster, snapshot)))
                 .isPresent();
     return editFirst
         ? RolloutFacts.ofEdit(edit, assessed, edit.isPresent() && due.isAdmitted(), calendar)

@@ -122,10 +122,8 @@ final class StageApproval {
             : asking.getFirst().member().refreshing
                 ? ", which replaces Machines because of their age or image"
                 : missedCorrection
-                    .map(
-                        cluster ->
-                            ", which is older than the revert or correction of "
-                                + round.name(cluster))
+                    .map(cluster ->
+                        ", which is older than the revert or correction of " + round.name(cluster))
                     .orElse(""));
   }
 }

@@ -62,22 +62,20 @@ final class StageImages {
             .refresh
             .images
             .keySet()
-            .forEach(
-                key ->
-                    lookups
-                        .computeIfAbsent(key, _ -> new Lookup(key, new Image()))
-                        .clients
-                        .add(cluster));
+            .forEach(key ->
+                lookups
+                    .computeIfAbsent(key, _ -> new Lookup(key, new Image()))
+                    .clients
+                    .add(cluster));
       }
     }
-    clusters.forEach(
-        cluster ->
-            cluster
-                .member()
-                .refresh
-                .images
-                .keySet()
-                .forEach(key -> lookups.get(key).users.add(cluster)));
+    clusters.forEach(cluster ->
+        cluster
+            .member()
+            .refresh
+            .images
+            .keySet()
+            .forEach(key -> lookups.get(key).users.add(cluster)));
     lookups.values().forEach(Lookup::plan);
   }
 
@@ -94,10 +92,9 @@ final class StageImages {
         Stream.concat(
                 all.stream().filter(lookup -> !lookup.clients.isEmpty()),
                 all.stream()
-                    .filter(
-                        lookup ->
-                            lookup.clients.isEmpty()
-                                && !(lookup.proved.isEmpty() && lookup.failed.isEmpty()))
+                    .filter(lookup ->
+                        lookup.clients.isEmpty()
+                            && !(lookup.proved.isEmpty() && lookup.failed.isEmpty()))
                     .sorted(Comparator.comparing((Lookup lookup) -> lookup.key).reversed())
                     .limit(MOST_UNUSED_ENTRIES))
             .limit(MOST_ENTRIES)
@@ -115,10 +112,9 @@ final class StageImages {
   boolean isBrokenByImage(FleetCluster cluster) {
     return !cluster.isHealthy()
         && lookups.values().stream()
-            .anyMatch(
-                lookup ->
-                    cluster.member().refresh.images.containsKey(lookup.key)
-                        && lookup.failed.contains(lookup.of(cluster).pinned()));
+            .anyMatch(lookup ->
+                cluster.member().refresh.images.containsKey(lookup.key)
+                    && lookup.failed.contains(lookup.of(cluster).pinned()));
   }
 
   /** One lookup in this stage. */
@@ -221,12 +217,11 @@ final class StageImages {
     private Optional<String> findRunning() {
       boolean sound =
           users.stream()
-              .allMatch(
-                  user ->
-                      of(user).since() != null
-                          && user.isHealthy()
-                          && !user.obstacle().equals(FleetCluster.PAUSED)
-                          && !stage.hasFailed(user));
+              .allMatch(user ->
+                  of(user).since() != null
+                      && user.isHealthy()
+                      && !user.obstacle().equals(FleetCluster.PAUSED)
+                      && !stage.hasFailed(user));
       List<String> pins = users.stream().map(user -> of(user).pinned()).distinct().toList();
       return sound && pins.size() == 1 ? Optional.of(pins.getFirst()) : Optional.empty();
     }
@@ -236,12 +231,11 @@ final class StageImages {
           && !failed.contains(target)
           && users.stream().anyMatch(user -> target.equals(of(user).pinned()))
           && users.stream()
-              .allMatch(
-                  user ->
-                      of(user).pinned() == null
-                          || target.equals(of(user).pinned())
-                          || target.equals(user.member().refresh.wanted.get(key))
-                          || mayGet(user));
+              .allMatch(user ->
+                  of(user).pinned() == null
+                      || target.equals(of(user).pinned())
+                      || target.equals(user.member().refresh.wanted.get(key))
+                      || mayGet(user));
     }
 
     /** Whether the target is newer than the Cluster's image, which another refresh may hide. */
@@ -285,14 +279,12 @@ final class StageImages {
       return offers.stream()
           .limit(1)
           .flatMap(List::stream)
-          .filter(
-              name ->
-                  isAllowed(name) && offers.stream().allMatch(offered -> offered.contains(name)))
+          .filter(name ->
+              isAllowed(name) && offers.stream().allMatch(offered -> offered.contains(name)))
           // A skip must not lead back to an image that has failed.
-          .filter(
-              name ->
-                  !failed.contains(name)
-                      || users.stream().anyMatch(user -> name.equals(of(user).pinned())))
+          .filter(name ->
+              !failed.contains(name)
+                  || users.stream().anyMatch(user -> name.equals(of(user).pinned())))
           .findFirst();
     }
 
@@ -311,20 +303,14 @@ final class StageImages {
           .filter(_ -> !pins.isEmpty())
           .or(() -> Optional.ofNullable(target).filter(name -> !failed.contains(name)))
           .or(this::findProved)
-          .or(
-              () ->
-                  pins.stream()
-                      .filter(name -> isAllowed(name) && !failed.contains(name))
-                      .max(Comparator.comparing(name -> of(users.getFirst()).offered().indexOf(name))))
-          .or(
-              () ->
-                  source.isPresent()
-                      ? source
-                          .get()
-                          .findProved()
-                          .or(source.get()::findRunning)
-                          .filter(this::isAllowed)
-                      : findNewest());
+          .or(() ->
+              pins.stream()
+                  .filter(name -> isAllowed(name) && !failed.contains(name))
+                  .max(Comparator.comparing(name -> of(users.getFirst()).offered().indexOf(name))))
+          .or(() ->
+              source.isPresent()
+                  ? source.get().findProved().or(source.get()::findRunning).filter(this::isAllowed)
+                  : findNewest());
     }
 
     private String describe(Optional<Lookup> source, Optional<Instant> soaking) {
@@ -333,10 +319,9 @@ final class StageImages {
       }
       if (initial == null) {
         return source
-            .map(
-                found ->
-                    "New Machines wait until stage %s is healthy with an image that is not listed in spec.images.skip"
-                        .formatted(found.stageName()))
+            .map(found ->
+                "New Machines wait until stage %s is healthy with an image that is not listed in spec.images.skip"
+                    .formatted(found.stageName()))
             .orElse(
                 "New Machines cannot be created until an image is available that has not failed in any"
                     + " Cluster and is not listed in spec.images.skip");
@@ -346,10 +331,9 @@ final class StageImages {
       }
       if (target == null) {
         return source
-            .map(
-                found ->
-                    "Waiting until stage %s has run an image and stayed healthy for that stage's soak time"
-                        .formatted(found.stageName()))
+            .map(found ->
+                "Waiting until stage %s has run an image and stayed healthy for that stage's soak time"
+                    .formatted(found.stageName()))
             .orElse(
                 earlier.isEmpty()
                     ? "No image is available to all Clusters in this stage"

@@ -43,8 +43,7 @@ final class StageProof {
           .member()
           .inputs
           .forEach(
-              (name, revision) ->
-                  inputs.computeIfAbsent(name, _ -> new HashSet<>()).add(revision));
+              (name, revision) -> inputs.computeIfAbsent(name, _ -> new HashSet<>()).add(revision));
     }
     this.newest =
         clusters.stream()

@@ -137,11 +137,10 @@ final class StageRefresh {
       int own = hasPlace(member.cluster()) ? 1 : 0;
       Optional<String> wait =
           findOwnWait(member)
-              .or(
-                  () ->
-                      isUrgent(member)
-                          ? Optional.empty()
-                          : findTurnWait(member, stopped, ahead, budget));
+              .or(() ->
+                  isUrgent(member)
+                      ? Optional.empty()
+                      : findTurnWait(member, stopped, ahead, budget));
       if (wait.isPresent()) {
         waits.put(round.name(member.cluster()), wait.get());
       } else if (active - own < stage.status().limit) {
@@ -166,10 +165,9 @@ final class StageRefresh {
     return hasPlace(cluster, stage.hasFailed(cluster))
         || cluster
             .findRefresh()
-            .filter(
-                turn ->
-                    !round.isSkipped(turn, Optional.of(cluster))
-                        && hasPlace(turn, failures.containsKey(turn.key())))
+            .filter(turn ->
+                !round.isSkipped(turn, Optional.of(cluster))
+                    && hasPlace(turn, failures.containsKey(turn.key())))
             .isPresent();
   }
 
@@ -214,11 +212,10 @@ final class StageRefresh {
     }
     return PermitStep.findConflict(cluster.member())
         .map(RolloutWait::message)
-        .or(
-            () ->
-                Optional.ofNullable(member.turn().member().opensAt)
-                    .filter(time -> !round.hasCome(time))
-                    .map(time -> "waits for its maintenance window, which opens at " + time));
+        .or(() ->
+            Optional.ofNullable(member.turn().member().opensAt)
+                .filter(time -> !round.hasCome(time))
+                .map(time -> "waits for its maintenance window, which opens at " + time));
   }
 
   /**
@@ -291,11 +288,9 @@ final class StageRefresh {
         : members.stream()
             .filter(member -> isWitness(member) && !member.cluster().isHealthy())
             .findFirst()
-            .map(
-                member ->
-                    "waits for stage %s, where %s is unhealthy: %s"
-                        .formatted(
-                            name, round.name(member.cluster()), member.cluster().failedGate()));
+            .map(member ->
+                "waits for stage %s, where %s is unhealthy: %s"
+                    .formatted(name, round.name(member.cluster()), member.cluster().failedGate()));
   }
 
   private boolean hasFailed(Member member) {
@@ -339,11 +334,10 @@ final class StageRefresh {
     } else if (phase == Phase.Complete) {
       images
           .findSoakEnd()
-          .ifPresent(
-              end -> {
-                status.soakUntil = end.toString();
-                show(Phase.Soaking, "must stay healthy with its new image until " + end);
-              });
+          .ifPresent(end -> {
+            status.soakUntil = end.toString();
+            show(Phase.Soaking, "must stay healthy with its new image until " + end);
+          });
     }
   }
 

@@ -163,10 +163,9 @@ final class StageRound {
     return sound()
         .filter(cluster -> !cluster.isPending() && isRolling(cluster) && !cluster.isHealthy())
         .findFirst()
-        .map(
-            cluster ->
-                "%s has rolled out its change, but does not count as healthy yet, and waits for a health gate: %s"
-                    .formatted(round.name(cluster), cluster.failedGate()))
+        .map(cluster ->
+            "%s has rolled out its change, but does not count as healthy yet, and waits for a health gate: %s"
+                .formatted(round.name(cluster), cluster.failedGate()))
         .orElse(
             "%d of %d Clusters are up to date; at most %d can roll out at the same time"
                 .formatted(status.upToDate, clusters.size(), status.limit));
@@ -176,10 +175,9 @@ final class StageRound {
   private void grant(Surroundings around) {
     long active =
         clusters.stream()
-            .filter(
-                cluster ->
-                    (hasFailed(cluster) ? round.isStarting(cluster) : round.isActive(cluster))
-                        || hasPlaceForRefresh(cluster))
+            .filter(cluster ->
+                (hasFailed(cluster) ? round.isStarting(cluster) : round.isActive(cluster))
+                    || hasPlaceForRefresh(cluster))
             .count();
     long reserved =
         sound().filter(cluster -> round.isDamaged(cluster) && !round.isActive(cluster)).count();
@@ -256,11 +254,8 @@ final class StageRound {
     return earlier.stream()
         .filter(stage -> stage.rotates || !round.hasCome(gathered))
         .findFirst()
-        .map(
-            stage ->
-                "waits until the credential rotations in stage "
-                    + stage.spec.name
-                    + " have finished");
+        .map(stage ->
+            "waits until the credential rotations in stage " + stage.spec.name + " have finished");
   }
 
   /** Why a Cluster could not use a permit. */
@@ -268,11 +263,10 @@ final class StageRound {
     return findObstacle(cluster)
         .or(() -> findFinding(cluster).map(Note::message))
         .or(() -> findRefreshAhead(cluster))
-        .or(
-            () ->
-                Optional.ofNullable(cluster.member().opensAt)
-                    .filter(time -> !round.hasCome(time))
-                    .map(time -> "waits for its maintenance window, which opens at " + time));
+        .or(() ->
+            Optional.ofNullable(cluster.member().opensAt)
+                .filter(time -> !round.hasCome(time))
+                .map(time -> "waits for its maintenance window, which opens at " + time));
   }
 
   private Optional<String> findObstacle(FleetCluster cluster) {
@@ -311,12 +305,11 @@ final class StageRound {
       show(
           Phase.Waiting,
           held()
-              .flatMap(
-                  cluster ->
-                      findOwnWait(cluster)
-                          .or(() -> findGap(cluster, around))
-                          .map(why -> round.name(cluster) + " " + why)
-                          .stream())
+              .flatMap(cluster ->
+                  findOwnWait(cluster)
+                      .or(() -> findGap(cluster, around))
+                      .map(why -> round.name(cluster) + " " + why)
+                      .stream())
               .findFirst()
               .orElse("waits until another Cluster finishes its rollout"));
     }

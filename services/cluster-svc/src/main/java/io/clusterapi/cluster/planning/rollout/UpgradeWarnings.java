@@ -38,11 +38,10 @@ public final class UpgradeWarnings implements ClusterPlanner {
     return snapshot
         .named(Cluster.class, snapshot.cluster())
         .filter(cluster -> !cluster.isMarkedForDeletion() && !Clusters.isPaused(cluster))
-        .flatMap(
-            cluster ->
-                findUpgrade(cluster, snapshot)
-                    .filter(_ -> !PermitStep.governs(cluster, snapshot))
-                    .flatMap(upgrade -> UpgradeCheckGate.begin(cluster, upgrade, snapshot)))
+        .flatMap(cluster ->
+            findUpgrade(cluster, snapshot)
+                .filter(_ -> !PermitStep.governs(cluster, snapshot))
+                .flatMap(upgrade -> UpgradeCheckGate.begin(cluster, upgrade, snapshot)))
         .stream()
         .toList();
   }
@@ -57,16 +56,13 @@ public final class UpgradeWarnings implements ClusterPlanner {
     return summary
         .workers()
         .filter(workers -> workers.getWorkers().getUpToDate() < workers.getWorkers().getReplicas())
-        .flatMap(
-            workers ->
-                newestOfWorkers(snapshot)
-                    .filter(
-                        newest ->
-                            workers.getVersions().keySet().stream()
-                                .anyMatch(
-                                    running ->
-                                        Versions.isOlder(running, newest)
-                                            && !KubeletVersions.matches(running, newest))))
+        .flatMap(workers ->
+            newestOfWorkers(snapshot)
+                .filter(newest ->
+                    workers.getVersions().keySet().stream()
+                        .anyMatch(running ->
+                            Versions.isOlder(running, newest)
+                                && !KubeletVersions.matches(running, newest))))
         // The check of a topology has covered its workers.
         .map(newest -> cluster.getSpec().topology == null ? newest + "-workers" : declared);
   }

@@ -73,13 +73,12 @@ public record ClusterSummary(
         workers.map(all -> isSettled(all.getWorkers())).orElse(true)
             && controlPlane.map(plane -> isSettled(plane.getCounts())).orElse(true);
     return workload
-        .map(
-            link ->
-                new WorkloadWatchRequest.Known(
-                    link.getConnected(),
-                    link.getKubeadmConfigPresent(),
-                    settled,
-                    link.getEtcdInDoubt()))
+        .map(link ->
+            new WorkloadWatchRequest.Known(
+                link.getConnected(),
+                link.getKubeadmConfigPresent(),
+                settled,
+                link.getEtcdInDoubt()))
         .orElse(WorkloadWatchRequest.Known.NOTHING);
   }
 

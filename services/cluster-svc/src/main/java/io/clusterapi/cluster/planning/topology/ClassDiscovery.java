@@ -54,9 +54,8 @@ record ClassDiscovery(String problem, Optional<List<StatusVariable>> variables) 
                 call,
                 registry
                     .unknown()
-                    .orElseGet(
-                        () ->
-                            ExtensionRegistry.describeMissing(call.handler(), call.namespace()))));
+                    .orElseGet(() ->
+                        ExtensionRegistry.describeMissing(call.handler(), call.namespace()))));
       }
     }
     return rounds
@@ -104,14 +103,13 @@ record ClassDiscovery(String problem, Optional<List<StatusVariable>> variables) 
         byName.values().stream()
             .filter(variable -> variable.definitionsConflict)
             .findFirst()
-            .map(
-                variable ->
-                    "the variable %s is defined differently by %s"
-                        .formatted(
-                            variable.name,
-                            variable.definitions.stream()
-                                .map(definition -> definition.from)
-                                .collect(Collectors.joining(" and "))))
+            .map(variable ->
+                "the variable %s is defined differently by %s"
+                    .formatted(
+                        variable.name,
+                        variable.definitions.stream()
+                            .map(definition -> definition.from)
+                            .collect(Collectors.joining(" and "))))
             .orElse("");
     return new ClassDiscovery(conflict, Optional.of(List.copyOf(byName.values())));
   }
@@ -130,10 +128,9 @@ record ClassDiscovery(String problem, Optional<List<StatusVariable>> variables) 
     }
     shown.definitionsConflict |=
         shown.definitions.stream()
-            .anyMatch(
-                other ->
-                    !other.required.equals(definition.required)
-                        || !other.schema.openAPIV3Schema.equals(definition.schema.openAPIV3Schema));
+            .anyMatch(other ->
+                !other.required.equals(definition.required)
+                    || !other.schema.openAPIV3Schema.equals(definition.schema.openAPIV3Schema));
     // One definition for each source keeps the status within its limits.
     if (shown.definitions.stream().noneMatch(other -> other.from.equals(from))) {
       shown.definitions.add(definition);

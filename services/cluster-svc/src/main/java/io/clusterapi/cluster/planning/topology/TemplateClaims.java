@@ -33,10 +33,9 @@ public final class TemplateClaims {
   static boolean concerns(ClusterClass clusterClass, Object change) {
     return change instanceof ResourceChanged changed
         && TemplateKey.all(clusterClass.getSpec()).stream()
-            .anyMatch(
-                key ->
-                    key.kind().equals(changed.getMeta().getKind())
-                        && key.name().equals(changed.getMeta().getName()));
+            .anyMatch(key ->
+                key.kind().equals(changed.getMeta().getKind())
+                    && key.name().equals(changed.getMeta().getName()));
   }
 
   /** A claim that has succeeded stays until the template's next record arrives. */
@@ -82,10 +81,8 @@ public final class TemplateClaims {
         .map(ResourceChanged::getMeta)
         .filter(template -> template.getDeletedAt() == null)
         .filter(template -> !template.getLabels().containsKey(TopologyLabels.OWNED))
-        .filter(
-            template ->
-                template.getOwners().stream()
-                    .noneMatch(owner -> owner.getUid().equals(scope.uid())))
+        .filter(template ->
+            template.getOwners().stream().noneMatch(owner -> owner.getUid().equals(scope.uid())))
         .toList();
   }
 }

@@ -101,10 +101,8 @@ public record TopologyState(
   /** Whether both have the same Cluster, class and templates, whatever their permits are. */
   boolean declaresTheSameAs(TopologyState other) {
     return Stream.concat(declared.keySet().stream(), other.declared.keySet().stream())
-        .allMatch(
-            part ->
-                part.equals(PERMIT)
-                    || Objects.equals(declared.get(part), other.declared.get(part)));
+        .allMatch(part ->
+            part.equals(PERMIT) || Objects.equals(declared.get(part), other.declared.get(part)));
   }
 
   /** The reason to apply the topology again; empty if there is no need. */
@@ -115,11 +113,10 @@ public record TopologyState(
     if (!changed.isEmpty()) {
       // A new class or new workers bring other templates. Those templates have not changed
       // themselves.
-      changed.removeIf(
-          part ->
-              !part.startsWith("spec.")
-                  && !part.equals(PERMIT)
-                  && !(declared.containsKey(part) && last.state().declared.containsKey(part)));
+      changed.removeIf(part ->
+          !part.startsWith("spec.")
+              && !part.equals(PERMIT)
+              && !(declared.containsKey(part) && last.state().declared.containsKey(part)));
       return Optional.of(String.join(", ", changed) + " changed");
     }
     if (finalizing != null && !finalizing.equals(last.state().finalizing)) {
@@ -187,11 +184,10 @@ public record TopologyState(
                   ResourceChanged.class,
                   template.kind(),
                   template.name())
-              .map(
-                  view ->
-                      hash(List.of(view.getDigest(), sorted(view.getMeta().getLabels())))
-                          + copiedAnnotations(view.getMeta())
-                          + restriction(view.getMeta().getAnnotations()))
+              .map(view ->
+                  hash(List.of(view.getDigest(), sorted(view.getMeta().getLabels())))
+                      + copiedAnnotations(view.getMeta())
+                      + restriction(view.getMeta().getAnnotations()))
               .orElse("none"));
     }
     return parts;
@@ -223,22 +219,20 @@ public record TopologyState(
     List<String> parts = new ArrayList<>();
     summary
         .controlPlane()
-        .ifPresent(
-            controlPlane ->
-                parts.add(
-                    controlPlane.getInitialized()
-                        + controlPlane.getVersion()
-                        + controlPlane.getCounts()));
+        .ifPresent(controlPlane ->
+            parts.add(
+                controlPlane.getInitialized()
+                    + controlPlane.getVersion()
+                    + controlPlane.getCounts()));
     summary
         .workers()
-        .ifPresent(
-            workers ->
-                parts.add(
-                    workers.getWorkers()
-                        + " "
-                        + new TreeMap<>(workers.getVersions())
-                        + workers.getRemainingWorkers()
-                        + workers.getRemainingWorkerCount()));
+        .ifPresent(workers ->
+            parts.add(
+                workers.getWorkers()
+                    + " "
+                    + new TreeMap<>(workers.getVersions())
+                    + workers.getRemainingWorkers()
+                    + workers.getRemainingWorkerCount()));
     if (isSelfUpgrading(cluster)) {
       // A step to a version that the cloud has passed changes only the specs.
       summary.controlPlaneDesired().ifPresent(plane -> parts.add(plane.getVersion()));

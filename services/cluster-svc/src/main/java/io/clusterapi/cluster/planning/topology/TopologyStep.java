@@ -76,10 +76,9 @@ public final class TopologyStep {
   /** The class of a Cluster, if it has one that its namespace may use. */
   public static Optional<ClusterClass> findClass(Cluster cluster, ClusterSnapshot snapshot) {
     return Optional.ofNullable(cluster.getSpec().topology)
-        .flatMap(
-            topology ->
-                snapshot.sharedIn(
-                    ClassInUse.namespace(cluster), ClusterClass.class, topology.classRef.name))
+        .flatMap(topology ->
+            snapshot.sharedIn(
+                ClassInUse.namespace(cluster), ClusterClass.class, topology.classRef.name))
         .filter(found -> ClassInUse.isOpenTo(found.getMetadata(), snapshot.namespace()));
   }
 
@@ -125,10 +124,8 @@ public final class TopologyStep {
 
   private static List<OperationState> operations(Cluster cluster, ClusterSnapshot snapshot) {
     return snapshot.operations(cluster.getMetadata().getUid()).stream()
-        .filter(
-            operation ->
-                operation.type().equals(OPERATION)
-                    || operation.type().startsWith(EXTENDED_OPERATION))
+        .filter(operation ->
+            operation.type().equals(OPERATION) || operation.type().startsWith(EXTENDED_OPERATION))
         .toList();
   }
 
@@ -197,14 +194,12 @@ public final class TopologyStep {
   private Optional<HookCall> findUpgradeHook() {
     return Optional.ofNullable(lastOutcome)
         .map(TopologyOutcome::hook)
-        .filter(
-            _ ->
-                lastOutcome
-                    .state()
-                    .declared()
-                    .equals(
-                        TopologyState.of(cluster, clusterClass.orElseThrow(), snapshot)
-                            .declared()));
+        .filter(_ ->
+            lastOutcome
+                .state()
+                .declared()
+                .equals(
+                    TopologyState.of(cluster, clusterClass.orElseThrow(), snapshot).declared()));
   }
 
   private void showWait(LifecycleHooks.Wait wait, String reason, String progress) {
@@ -397,12 +392,11 @@ public final class TopologyStep {
       return null;
     }
     return versions.stream()
-        .map(
-            version -> {
-              ClusterStatus.UpgradePlanVersion entry = new ClusterStatus.UpgradePlanVersion();
-              entry.version = version;
-              return entry;
-            })
+        .map(version -> {
+          ClusterStatus.UpgradePlanVersion entry = new ClusterStatus.UpgradePlanVersion();
+          entry.version = version;
+          return entry;
+        })
         .toList();
   }
 

@@ -50,12 +50,11 @@ public final class WorkloadPublisher implements ClusterPlanner {
     String uid = cluster.get().getMetadata().getUid();
     snapshot
         .observation(LinkObservation.class, uid)
-        .ifPresent(
-            link ->
-                effects.add(
-                    new Effect.Publish(
-                        Topics.WORKLOAD_OBSERVED.name(),
-                        workloadRecord(cluster.get(), link, published(cluster.get(), snapshot)))));
+        .ifPresent(link ->
+            effects.add(
+                new Effect.Publish(
+                    Topics.WORKLOAD_OBSERVED.name(),
+                    workloadRecord(cluster.get(), link, published(cluster.get(), snapshot)))));
     snapshot
         .observation(NodesObservation.class, uid)
         .ifPresent(nodes -> publishNodes(cluster.get(), nodes, snapshot, effects));
@@ -73,11 +72,10 @@ public final class WorkloadPublisher implements ClusterPlanner {
     snapshot
         .observation(NodesObservation.class, uid)
         .filter(NodesObservation::needsConfirmation)
-        .ifPresent(
-            nodes -> {
-              publishNodes(cluster, nodes, snapshot, effects);
-              effects.add(new Effect.Observe(uid, CONFIRMED, nodes.mark()));
-            });
+        .ifPresent(nodes -> {
+          publishNodes(cluster, nodes, snapshot, effects);
+          effects.add(new Effect.Observe(uid, CONFIRMED, nodes.mark()));
+        });
     return effects;
   }
 
@@ -85,14 +83,13 @@ public final class WorkloadPublisher implements ClusterPlanner {
     List<Effect> effects = new ArrayList<>();
     snapshot
         .views(WorkloadObserved.class)
-        .forEach(
-            link ->
-                effects.add(
-                    new Effect.Retract(
-                        Topics.WORKLOAD_OBSERVED.name(),
-                        WorkloadObserved.class,
-                        link.getMeta().getKind(),
-                        link.getMeta().getName())));
+        .forEach(link ->
+            effects.add(
+                new Effect.Retract(
+                    Topics.WORKLOAD_OBSERVED.name(),
+                    WorkloadObserved.class,
+                    link.getMeta().getKind(),
+                    link.getMeta().getName())));
     snapshot.views(NodeObserved.class).forEach(node -> effects.add(retract(node)));
     return effects;
   }
@@ -177,14 +174,13 @@ public final class WorkloadPublisher implements ClusterPlanner {
     Map<String, Instant> since = new TreeMap<>();
     Map<String, String> reasons = new TreeMap<>();
     node.conditions()
-        .forEach(
-            (type, condition) -> {
-              conditions.put(type, condition.status());
-              put(reasons, type, condition.reason());
-              if (!condition.since().isEmpty()) {
-                since.put(type, Instant.parse(condition.since()));
-              }
-            });
+        .forEach((type, condition) -> {
+          conditions.put(type, condition.status());
+          put(reasons, type, condition.reason());
+          if (!condition.since().isEmpty()) {
+            since.put(type, Instant.parse(condition.since()));
+          }
+        });
     Map<String, String> info = new TreeMap<>();
     put(info, "machineID", node.info().machineId());
     put(info, "systemUUID", node.info().systemUuid());
@@ -208,12 +204,11 @@ public final class WorkloadPublisher implements ClusterPlanner {
         .setConditionReasons(reasons)
         .setAddresses(
             node.addresses().stream()
-                .map(
-                    address ->
-                        Address.newBuilder()
-                            .setType(address.type())
-                            .setAddress(address.address())
-                            .build())
+                .map(address ->
+                    Address.newBuilder()
+                        .setType(address.type())
+                        .setAddress(address.address())
+                        .build())
                 .toList())
         .setNodeInfo(info)
         .setTaints(
@@ -226,14 +221,13 @@ public final class WorkloadPublisher implements ClusterPlanner {
         .setComponents(
             node.components().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(
-                    entry ->
-                        ComponentHealth.newBuilder()
-                            .setComponent(entry.getKey().podName("").replaceAll("-$", ""))
-                            .setStatus(status(entry.getValue().status()))
-                            .setReason(entry.getValue().reason())
-                            .setMessage(entry.getValue().message())
-                            .build())
+                .map(entry ->
+                    ComponentHealth.newBuilder()
+                        .setComponent(entry.getKey().podName("").replaceAll("-$", ""))
+                        .setStatus(status(entry.getValue().status()))
+                        .setReason(entry.getValue().reason())
+                        .setMessage(entry.getValue().message())
+                        .build())
                 .toList())
         .build();
   }

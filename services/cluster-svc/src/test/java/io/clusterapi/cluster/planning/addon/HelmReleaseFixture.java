@@ -53,10 +53,10 @@ abstract class HelmReleaseFixture {
     plane.put(
         read(
             """
-     metadata: {name: %s, namespace: default, finalizers: [test]}
-     spec: {clusterSelector: {matchLabels: {cni: calico}}, repoURL: "oci://a.example", chartName: demo, version: 1.0.0,
-       releaseName: %s, namespace: ns, valuesFrom: [{secretName: values}], options: {wait: true, timeout: 10m}}
-     """
+            metadata: {name: %s, namespace: default, finalizers: [test]}
+            spec: {clusterSelector: {matchLabels: {cni: calico}}, repoURL: "oci://a.example", chartName: demo, version: 1.0.0,
+              releaseName: %s, namespace: ns, valuesFrom: [{secretName: values}], options: {wait: true, timeout: 10m}}
+            """
                 .formatted(name, release),
             HelmChartProxy.class));
   }

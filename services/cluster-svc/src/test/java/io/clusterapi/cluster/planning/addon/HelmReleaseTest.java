@@ -249,11 +249,8 @@ class HelmReleaseTest extends HelmReleaseFixture {
                         .setAnnotations(Map.of(Protection.ALLOW_DELETION, "true"))))
         .startsWith("uninstall ns/net");
     assertThat(plane.all(HelmReleaseProxy.class))
-        .noneMatch(
-            release ->
-                Mapper.valueToTree(release)
-                    .at("/metadata/annotations")
-                    .has(Protection.ALLOW_DELETION));
+        .noneMatch(release ->
+            Mapper.valueToTree(release).at("/metadata/annotations").has(Protection.ALLOW_DELETION));
   }
 
   @Test
@@ -326,12 +323,11 @@ class HelmReleaseTest extends HelmReleaseFixture {
             "ns/a",
             "installed: {digest: d}}",
             "ns/b")
-        .forEach(
-            (rest, owned) -> {
-              ReleaseMemory stored =
-                  Mapper.value(Manifests.value(places + rest, Limits.DEFAULT), ReleaseMemory.class);
-              assertThat(String.valueOf(stored.copy().deployed)).isEqualTo(owned);
-            });
+        .forEach((rest, owned) -> {
+          ReleaseMemory stored =
+              Mapper.value(Manifests.value(places + rest, Limits.DEFAULT), ReleaseMemory.class);
+          assertThat(String.valueOf(stored.copy().deployed)).isEqualTo(owned);
+        });
   }
 
   @Test

@@ -80,7 +80,8 @@ class AsDeclaredTest {
 
     world.cluster.publish(
         ControlPlaneObserved.newBuilder(plane)
-            .setConditions(List.of(plane.getConditions().getFirst(), condition(type, status, reason)))
+            .setConditions(
+                List.of(plane.getConditions().getFirst(), condition(type, status, reason)))
             .build());
     world.reconcile();
     assertThat(world.reason(Reconciling.TYPE)).isEqualTo(reason);

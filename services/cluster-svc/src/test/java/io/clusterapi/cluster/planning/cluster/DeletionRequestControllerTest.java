@@ -133,10 +133,10 @@ class DeletionRequestControllerTest {
     world.cluster.put(
         ClusterWorld.read(
             """
-   {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"DeletionRequest",
-    "metadata":{"name":"r","namespace":"default","finalizers":["example.com/keep"]},
-    "spec":{"clusterName":"c1","clusterUID":"%s","gracePeriod":"1h"}}
-   """
+            {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"DeletionRequest",
+             "metadata":{"name":"r","namespace":"default","finalizers":["example.com/keep"]},
+             "spec":{"clusterName":"c1","clusterUID":"%s","gracePeriod":"1h"}}
+            """
                 .formatted(clusterUid),
             DeletionRequest.class));
   }

@@ -45,23 +45,23 @@ class FindingsTest {
   private final ObjectNode plane =
       yaml(
           """
-      apiVersion: controlplane.cluster.x-k8s.io/v1beta2
-      kind: KubeadmControlPlane
-      metadata: {name: cp}
-      spec: {replicas: 3, version: v1.31.4, machineTemplate: {spec: {infrastructureRef: {kind: AWSMachineTemplate, name: t}}}}
-      status: {replicas: 3}
-      """);
+          apiVersion: controlplane.cluster.x-k8s.io/v1beta2
+          kind: KubeadmControlPlane
+          metadata: {name: cp}
+          spec: {replicas: 3, version: v1.31.4, machineTemplate: {spec: {infrastructureRef: {kind: AWSMachineTemplate, name: t}}}}
+          status: {replicas: 3}
+          """);
   private final ObjectNode workers =
       yaml(
           """
-      kind: MachineDeployment
-      metadata: {name: md}
-      spec:
-        replicas: 10
-        rollout: {strategy: {rollingUpdate: {maxSurge: 25%}}}
-        template: {spec: {version: v1.31.4, infrastructureRef: {kind: AWSMachineTemplate, name: t}}}
-      status: {replicas: 10}
-      """);
+          kind: MachineDeployment
+          metadata: {name: md}
+          spec:
+            replicas: 10
+            rollout: {strategy: {rollingUpdate: {maxSurge: 25%}}}
+            template: {spec: {version: v1.31.4, infrastructureRef: {kind: AWSMachineTemplate, name: t}}}
+          status: {replicas: 10}
+          """);
   private final ObjectNode template = yaml("{kind: AWSMachineTemplate, metadata: {name: t}}");
   private UpgradeCheckSpec spec = new UpgradeCheckSpec();
   private Map<String, RemovedApis.Count> counts = Map.of();
@@ -80,14 +80,14 @@ class FindingsTest {
       delimiter = '|',
       textBlock =
           """
-    controllerManager: {extraArgs: [{name: concurrent-service-syncs}]} | Failed.*controller manager has no such flag.*
-    scheduler: {extraArgs: [{name: feature-gates, value: "A=true, SidecarContainers=true"}]} | Failed.*uses SidecarContainers,.*
-    apiServer: {extraArgs: [{name: feature-gates, value: SidecarContainersToo=true}]} | ''
-    etcd: {local: {extraArgs: [{name: experimental-x}]}} | Failed.*etcd has no such flag.*
-    etcd: {local: {imageTag: 3.7.0-0, extraArgs: [{name: experimental-x}]}} | Failed.*
-    etcd: {local: {imageTag: 3.6.11-0, extraArgs: [{name: experimental-x}]}} | ''
-    featureGates: {PublicKeysECDSA: false} | Warning.*kubeadm has no such feature gate.*
-    """)
+          controllerManager: {extraArgs: [{name: concurrent-service-syncs}]} | Failed.*controller manager has no such flag.*
+          scheduler: {extraArgs: [{name: feature-gates, value: "A=true, SidecarContainers=true"}]} | Failed.*uses SidecarContainers,.*
+          apiServer: {extraArgs: [{name: feature-gates, value: SidecarContainersToo=true}]} | ''
+          etcd: {local: {extraArgs: [{name: experimental-x}]}} | Failed.*etcd has no such flag.*
+          etcd: {local: {imageTag: 3.7.0-0, extraArgs: [{name: experimental-x}]}} | Failed.*
+          etcd: {local: {imageTag: 3.6.11-0, extraArgs: [{name: experimental-x}]}} | ''
+          featureGates: {PublicKeysECDSA: false} | Warning.*kubeadm has no such feature gate.*
+          """)
   void anOptionIsReportedFromTheVersionThatRemovesIt(String configuration, String expected) {
     plane.withObject("/spec/kubeadmConfigSpec").set("clusterConfiguration", yaml(configuration));
 

@@ -58,15 +58,13 @@ class ResourceSetPlannerTest {
     assertThat(result.begun()).isEmpty();
     assertThat(binding().getSpec().bindings)
         .singleElement()
-        .satisfies(
-            row ->
-                assertThat(row.resources)
-                    .singleElement()
-                    .satisfies(
-                        one -> {
-                          assertThat(one.applied).isTrue();
-                          assertThat(one.hash).isEqualTo("sha256:digest-1");
-                        }));
+        .satisfies(row ->
+            assertThat(row.resources)
+                .singleElement()
+                .satisfies(one -> {
+                  assertThat(one.applied).isTrue();
+                  assertThat(one.hash).isEqualTo("sha256:digest-1");
+                }));
     assertThat(Conditions.isTrue(set().getStatus().conditions, "ResourcesApplied")).isTrue();
     // Contents that change afterwards are not applied again.
     world.source("ConfigMap", "calico", "digest-2", "");

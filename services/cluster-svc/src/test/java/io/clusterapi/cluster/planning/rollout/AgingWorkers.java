@@ -160,11 +160,10 @@ final class AgingWorkers {
 
   private Optional<Host> findOutdated() {
     return RefreshStart.of(owner)
-        .flatMap(
-            start ->
-                hosts.stream()
-                    .filter(host -> host.created().isBefore(start.at()))
-                    .max(Comparator.comparing(Host::isBad)));
+        .flatMap(start ->
+            hosts.stream()
+                .filter(host -> host.created().isBefore(start.at()))
+                .max(Comparator.comparing(Host::isBad)));
   }
 
   private Map<String, String> annotations() {

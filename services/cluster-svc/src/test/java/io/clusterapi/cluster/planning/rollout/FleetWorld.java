@@ -82,11 +82,10 @@ final class FleetWorld {
       this.name = name;
       this.world = new ClusterWorld(name);
       world.create();
-      edit(
-          own -> {
-            own.setLabels(Map.of("ring", name.substring(0, 1)));
-            own.getAnnotations().put(PreflightWaiver.ANNOTATION, "all");
-          });
+      edit(own -> {
+        own.setLabels(Map.of("ring", name.substring(0, 1)));
+        own.getAnnotations().put(PreflightWaiver.ANNOTATION, "all");
+      });
       world.infrastructure(true, "host");
       world.controlPlane(true, true);
       world.workers(DeletionStage.NONE, 1);
@@ -191,13 +190,13 @@ final class FleetWorld {
     shared.put(
         ClusterWorld.read(
             """
-        {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"RolloutPolicy",
-         "metadata":{"name":"fleet","namespace":"default"},
-         "spec":{"stages":[
-           {"name":"a","clusterSelector":{"matchLabels":{"ring":"a"}},"maxConcurrent":2,"soak":"1h"},
-           {"name":"b","clusterSelector":{"matchLabels":{"ring":"b"}},"maxConcurrent":2},
-           {"name":"c","clusterSelector":{},"maxConcurrent":2}]}}
-        """,
+            {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"RolloutPolicy",
+             "metadata":{"name":"fleet","namespace":"default"},
+             "spec":{"stages":[
+               {"name":"a","clusterSelector":{"matchLabels":{"ring":"a"}},"maxConcurrent":2,"soak":"1h"},
+               {"name":"b","clusterSelector":{"matchLabels":{"ring":"b"}},"maxConcurrent":2},
+               {"name":"c","clusterSelector":{},"maxConcurrent":2}]}}
+            """,
             RolloutPolicy.class));
     for (String name : names) {
       members.put(name, new Member(name));
@@ -276,15 +275,14 @@ final class FleetWorld {
 
   void settle() {
     List<Actor> actors = new ArrayList<>(List.of(new Actor("policy", this::planPolicy)));
-    members.forEach(
-        (name, member) -> {
-          actors.add(new Actor(name + " reads", member::readPolicy));
-          actors.add(new Actor(name + " plans", member::plan));
-          actors.add(new Actor(name + " replaces", member::replace));
-          if (member.workers != null) {
-            actors.add(new Actor(name + " refreshes", member.workers::replace));
-          }
-        });
+    members.forEach((name, member) -> {
+      actors.add(new Actor(name + " reads", member::readPolicy));
+      actors.add(new Actor(name + " plans", member::plan));
+      actors.add(new Actor(name + " replaces", member::replace));
+      if (member.workers != null) {
+        actors.add(new Actor(name + " refreshes", member.workers::replace));
+      }
+    });
     new FixedPoint(actors, this::checkLimits, 20_000).run(random.nextLong());
   }
 
@@ -301,10 +299,8 @@ final class FleetWorld {
           new FleetRequest.Answer(
               request,
               members.values().stream()
-                  .flatMap(
-                      member ->
-                          FleetCluster.read(Mapper.toTree(member.world.cluster()), request)
-                              .stream())
+                  .flatMap(member ->
+                      FleetCluster.read(Mapper.toTree(member.world.cluster()), request).stream())
                   .toList()));
     }
     TestCluster.Reconciliation planned = shared.reconcile();

@@ -119,11 +119,10 @@ class RefreshTest {
   @Test
   void aHoldKeepsNewerImagesBackWhileOldMachinesAreStillReplaced() {
     pin(1, "a1", "b1");
-    edit(
-        spec -> {
-          spec.images.hold = true;
-          spec.maxMachineAge = "4d";
-        });
+    edit(spec -> {
+      spec.images.hold = true;
+      spec.maxMachineAge = "4d";
+    });
     fleet.publish("i2");
     fleet.pass(DAY.multipliedBy(4));
     assertThat(replaced()).hasSize(2);
@@ -259,10 +258,9 @@ class RefreshTest {
             boot ->
                 boot.image().equals("i1")
                     || workers(earlier).boots.stream()
-                        .anyMatch(
-                            test ->
-                                test.image().equals(boot.image())
-                                    && test.created().isBefore(boot.created())),
+                        .anyMatch(test ->
+                            test.image().equals(boot.image())
+                                && test.created().isBefore(boot.created())),
             "booted by " + earlier);
   }
 
@@ -309,13 +307,12 @@ class RefreshTest {
 
   private void assertAllRun(String image) {
     assertThat(fleet.members.keySet().stream().map(name -> workers(name).runs()))
-        .as(
-            () ->
-                "%s%n%s%n%s"
-                    .formatted(
-                        Mapper.toTree(fleet.policy()).at("/status/images"),
-                        workers("a1").boots,
-                        fleet.members.get("a1").world.cluster().getMetadata().getAnnotations()))
+        .as(() ->
+            "%s%n%s%n%s"
+                .formatted(
+                    Mapper.toTree(fleet.policy()).at("/status/images"),
+                    workers("a1").boots,
+                    fleet.members.get("a1").world.cluster().getMetadata().getAnnotations()))
         .isEqualTo(Collections.nCopies(fleet.members.size(), List.of(image)));
   }
 

@@ -287,9 +287,9 @@ class RolloutPolicyTest {
         .put(
             ClusterWorld.read(
                 """
-        {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"MaintenanceWindow","metadata":{"name":"noon"},
-         "spec":{"clusterSelector":{},"windows":[{"start":"12:00","duration":"1h"}]}}
-        """,
+                {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"MaintenanceWindow","metadata":{"name":"noon"},
+                 "spec":{"clusterSelector":{},"windows":[{"start":"12:00","duration":"1h"}]}}
+                """,
                 MaintenanceWindow.class));
     fleet.want("v2");
     assertThat(fleet.touched()).containsExactly("a2");

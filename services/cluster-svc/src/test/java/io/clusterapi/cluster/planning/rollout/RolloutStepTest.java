@@ -43,9 +43,9 @@ class RolloutStepTest {
     world.cluster.put(
         ClusterWorld.read(
             """
-    {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"MaintenanceWindow","metadata":{"name":"nights","namespace":"default"},
-     "spec":{"clusterSelector":{"matchLabels":{"cni":"calico"}},"windows":[{"start":"%s","duration":"1h"}]}}
-    """
+            {"apiVersion":"operations.clusterapi.io/v1alpha1","kind":"MaintenanceWindow","metadata":{"name":"nights","namespace":"default"},
+             "spec":{"clusterSelector":{"matchLabels":{"cni":"calico"}},"windows":[{"start":"%s","duration":"1h"}]}}
+            """
                 .formatted(LocalTime.ofInstant(opening, ZoneOffset.UTC)),
             MaintenanceWindow.class));
     assertThat(plan()).isEqualTo(ClusterRollout.IDLE);

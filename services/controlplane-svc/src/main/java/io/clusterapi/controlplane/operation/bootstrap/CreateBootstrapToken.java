@@ -47,14 +47,13 @@ class CreateBootstrapToken implements OperationHandler {
     }
     return secrets
         .named(request.namespace(), Set.of(name))
-        .chain(
-            found -> {
-              if (found.isEmpty()) {
-                throw OperationFailure.terminal(
-                    "CertificatesUnusable", "Secret " + name + " does not exist");
-              }
-              return workload.visit(request, visit -> create(visit, Optional.of(found.get(name))));
-            });
+        .chain(found -> {
+          if (found.isEmpty()) {
+            throw OperationFailure.terminal(
+                "CertificatesUnusable", "Secret " + name + " does not exist");
+          }
+          return workload.visit(request, visit -> create(visit, Optional.of(found.get(name))));
+        });
   }
 
   private OperationResult create(Visit visit, Optional<Secret> keySecret) {

@@ -39,22 +39,20 @@ class GenerateTokenKey implements OperationHandler {
     String name = request.text(TokenKey.SECRET);
     return secrets
         .named(request.namespace(), Set.of(name))
-        .map(
-            found -> {
-              if (!found.isEmpty()) {
-                throw OperationFailure.terminal(
-                    "CertificatesUnusable",
-                    "Secret "
-                        + name
-                        + " exists, but does not contain this KubeadmConfig's key for bootstrap tokens; delete the Secret");
-              }
-              byte[] key = new byte[KEY_BYTES];
-              keys.random().nextBytes(key);
-              return new OperationResult(
-                  "{}",
-                  List.of(
-                      ClusterSecrets.ofValue(
-                          request.scope(), name, HexFormat.of().formatHex(key))));
-            });
+        .map(found -> {
+          if (!found.isEmpty()) {
+            throw OperationFailure.terminal(
+                "CertificatesUnusable",
+                "Secret "
+                    + name
+                    + " exists, but does not contain this KubeadmConfig's key for bootstrap tokens; delete the Secret");
+          }
+          byte[] key = new byte[KEY_BYTES];
+          keys.random().nextBytes(key);
+          return new OperationResult(
+              "{}",
+              List.of(
+                  ClusterSecrets.ofValue(request.scope(), name, HexFormat.of().formatHex(key))));
+        });
   }
 }

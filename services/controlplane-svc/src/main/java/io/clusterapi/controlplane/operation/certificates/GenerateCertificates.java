@@ -36,9 +36,8 @@ class GenerateCertificates extends KeyOperation {
       existing
           .generateMissing(request.settings(), keys, clock.instant(), keys.random())
           .byPurpose()
-          .forEach(
-              (purpose, credentials) ->
-                  made.add(ClusterSecrets.certificate(request.scope(), purpose, credentials)));
+          .forEach((purpose, credentials) ->
+              made.add(ClusterSecrets.certificate(request.scope(), purpose, credentials)));
       return new OperationResult("{}", made);
     } catch (PkiException | IllegalArgumentException e) {
       throw OperationFailure.terminal("CertificateGenerationFailed", e.getMessage());

@@ -34,15 +34,14 @@ class ManagementCertificateRenewer implements HealthIndicator {
       @ConfigProperty(name = "capi.pki.management-directory") Optional<String> directory) {
     directory
         .map(name -> Path.of(name).toAbsolutePath())
-        .ifPresent(
-            path ->
-                vertx.setPeriodic(
-                    TICK.toMillis(),
-                    _ -> {
-                      if (Duration.between(checked, Instant.now()).abs().compareTo(INTERVAL) >= 0) {
-                        vertx.executeBlocking(() -> renew(path));
-                      }
-                    }));
+        .ifPresent(path ->
+            vertx.setPeriodic(
+                TICK.toMillis(),
+                _ -> {
+                  if (Duration.between(checked, Instant.now()).abs().compareTo(INTERVAL) >= 0) {
+                    vertx.executeBlocking(() -> renew(path));
+                  }
+                }));
   }
 
   /** After a failure, each tick tries again. */

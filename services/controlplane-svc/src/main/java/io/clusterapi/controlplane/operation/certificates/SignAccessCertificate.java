@@ -56,12 +56,11 @@ class SignAccessCertificate implements OperationHandler {
     Request request = Request.of(attempt);
     return secrets
         .access(request.namespace(), request.cluster())
-        .flatMap(
-            access ->
-                workload.visit(
-                    request,
-                    visit ->
-                        grant(visit, ClusterSecrets.readValue(access.kubeconfig().orElseThrow()))));
+        .flatMap(access ->
+            workload.visit(
+                request,
+                visit ->
+                    grant(visit, ClusterSecrets.readValue(access.kubeconfig().orElseThrow()))));
   }
 
   private OperationResult grant(Visit visit, String kubeconfig) {

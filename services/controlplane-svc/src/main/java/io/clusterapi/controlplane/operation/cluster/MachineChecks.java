@@ -33,24 +33,22 @@ public final class MachineChecks {
   /** The operation's request is the question. */
   public static Uni<Optional<Problem>> findProblem(ServiceClient services, OperationTry attempt) {
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                services
-                    .waiting(TIME_LIMIT.toMillis())
-                    .send(
-                        Owner.CLUSTER,
-                        HttpMethod.POST,
-                        InternalCall.PATH + MachineCheck.CALL,
-                        Map.of("Content-Type", "application/json"),
-                        attempt.intent().request().getBytes(StandardCharsets.UTF_8))
-                    .toCompletionStage())
-        .map(
-            reply ->
-                reply.ok()
-                    ? Mapper.value(reply.body(), MachineCheck.Answer.class).obstacles().stream()
-                        .findFirst()
-                        .map(MachineChecks::describe)
-                    : Optional.of(new Problem(false, "cluster-svc returned HTTP " + reply.code())))
+        .completionStage(() ->
+            services
+                .waiting(TIME_LIMIT.toMillis())
+                .send(
+                    Owner.CLUSTER,
+                    HttpMethod.POST,
+                    InternalCall.PATH + MachineCheck.CALL,
+                    Map.of("Content-Type", "application/json"),
+                    attempt.intent().request().getBytes(StandardCharsets.UTF_8))
+                .toCompletionStage())
+        .map(reply ->
+            reply.ok()
+                ? Mapper.value(reply.body(), MachineCheck.Answer.class).obstacles().stream()
+                    .findFirst()
+                    .map(MachineChecks::describe)
+                : Optional.of(new Problem(false, "cluster-svc returned HTTP " + reply.code())))
         .onFailure()
         .recoverWithItem(Optional.of(new Problem(false, "cluster-svc does not answer")));
   }

@@ -43,11 +43,10 @@ public class OwnSecrets {
     Set<String> names = certificateNames(cluster);
     names.add(kubeconfig);
     return find(namespace, names)
-        .map(
-            found ->
-                new Access(
-                    Optional.ofNullable(found.get(kubeconfig)).map(OwnSecrets::secret),
-                    certificates(cluster, found)));
+        .map(found ->
+            new Access(
+                Optional.ofNullable(found.get(kubeconfig)).map(OwnSecrets::secret),
+                certificates(cluster, found)));
   }
 
   /** The cluster's certificates that exist. */
@@ -58,11 +57,9 @@ public class OwnSecrets {
   /** Those of these Secrets that exist, by name. */
   public Uni<Map<String, Secret>> named(String namespace, Set<String> names) {
     return find(namespace, names)
-        .map(
-            found ->
-                found.entrySet().stream()
-                    .collect(
-                        Collectors.toMap(Map.Entry::getKey, entry -> secret(entry.getValue()))));
+        .map(found ->
+            found.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> secret(entry.getValue()))));
   }
 
   private Uni<Map<String, StoredResource>> find(String namespace, Set<String> names) {

@@ -56,10 +56,9 @@ public class WorkloadVisits {
     public Credentials credentials(CertificatePurpose purpose) {
       return certificates
           .get(purpose)
-          .orElseThrow(
-              () ->
-                  new PkiException(
-                      "Secret " + purpose.secretName(request.cluster()) + " does not exist"));
+          .orElseThrow(() ->
+              new PkiException(
+                  "Secret " + purpose.secretName(request.cluster()) + " does not exist"));
     }
 
     /** The bootstrap token of the KubeadmConfig that made the request. */
@@ -68,12 +67,11 @@ public class WorkloadVisits {
           certificates
               .get(CertificatePurpose.CLUSTER_CA)
               .filter(Credentials::hasKey)
-              .orElseThrow(
-                  () ->
-                      new PkiException(
-                          "Secret "
-                              + CertificatePurpose.CLUSTER_CA.secretName(request.cluster())
-                              + " has no tls.key"));
+              .orElseThrow(() ->
+                  new PkiException(
+                      "Secret "
+                          + CertificatePurpose.CLUSTER_CA.secretName(request.cluster())
+                          + " has no tls.key"));
       return joinToken(authority.key());
     }
 
@@ -118,25 +116,19 @@ public class WorkloadVisits {
         .onFailure(PkiException.class)
         .transform(WorkloadVisits::unusable)
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .map(
-            access ->
-                run(
-                    request,
-                    access
-                        .kubeconfig()
-                        .map(ClusterSecrets::readValue)
-                        .orElseThrow(
-                            () ->
-                                OperationFailure.transientProblem(
-                                    "KubeconfigMissing",
-                                    "Secret "
-                                        + request.namespace()
-                                        + "/"
-                                        + name
-                                        + " does not exist",
-                                    null)),
-                    access.certificates(),
-                    action));
+        .map(access ->
+            run(
+                request,
+                access
+                    .kubeconfig()
+                    .map(ClusterSecrets::readValue)
+                    .orElseThrow(() ->
+                        OperationFailure.transientProblem(
+                            "KubeconfigMissing",
+                            "Secret " + request.namespace() + "/" + name + " does not exist",
+                            null)),
+                access.certificates(),
+                action));
   }
 
   private <T> T run(
@@ -177,14 +169,13 @@ public class WorkloadVisits {
         visit
             .certificates()
             .get(CertificatePurpose.ETCD_CA)
-            .orElseThrow(
-                () ->
-                    OperationFailure.transientProblem(
-                        "CertificatesMissing",
-                        "Secret "
-                            + CertificatePurpose.ETCD_CA.secretName(visit.request().cluster())
-                            + " does not exist",
-                        null));
+            .orElseThrow(() ->
+                OperationFailure.transientProblem(
+                    "CertificatesMissing",
+                    "Secret "
+                        + CertificatePurpose.ETCD_CA.secretName(visit.request().cluster())
+                        + " does not exist",
+                    null));
     String cluster = visit.request().namespace() + "/" + visit.request().cluster();
     Instant now = clock.instant();
     EtcdIdentity identity =

@@ -27,13 +27,12 @@ class AwaitNewMachine implements OperationHandler {
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
     return MachineChecks.findProblem(services, attempt)
-        .map(
-            problem -> {
-              if (problem.isPresent()) {
-                throw OperationFailure.transientProblem(
-                    problem.get().reason(), problem.get().message(), null);
-              }
-              return OperationResult.done();
-            });
+        .map(problem -> {
+          if (problem.isPresent()) {
+            throw OperationFailure.transientProblem(
+                problem.get().reason(), problem.get().message(), null);
+          }
+          return OperationResult.done();
+        });
   }
 }

@@ -47,18 +47,16 @@ class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
         clones
             .read(KubeadmControlPlane.class, request.controlPlane())
             .map(tree -> Mapper.fromTree(tree, KubeadmControlPlane.class))
-            .invoke(
-                controlPlane -> {
-                  if (controlPlane.getMetadata().getGeneration() != request.generation()) {
-                    throw UpdaterClient.failure(
-                        "the KubeadmControlPlane was edited while its Machine was being checked for an in-place update");
-                  }
-                })
-            .chain(
-                controlPlane ->
-                    clones
-                        .readAll(Machine.class, request.machine())
-                        .chain(stored -> ask(controlPlane, stored, clones, updater))));
+            .invoke(controlPlane -> {
+              if (controlPlane.getMetadata().getGeneration() != request.generation()) {
+                throw UpdaterClient.failure(
+                    "the KubeadmControlPlane was edited while its Machine was being checked for an in-place update");
+              }
+            })
+            .chain(controlPlane ->
+                clones
+                    .readAll(Machine.class, request.machine())
+                    .chain(stored -> ask(controlPlane, stored, clones, updater))));
   }
 
   private Uni<Verdict> ask(
@@ -76,20 +74,19 @@ class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
             stored.infrastructure(),
             controlPlane.getSpec().machineTemplate.spec.infrastructureRef,
             clones)
-        .chain(
-            host ->
-                updater.ask(
-                    new HookObjects(
-                        stored.owner(),
-                        host.current(),
-                        Optional.of(config.deepCopy().set("spec", specs.current()))),
-                    new HookObjects(
-                        machine,
-                        host.desired(),
-                        Optional.of(config.deepCopy().set("spec", specs.desired()))),
-                    adopted ? InPlaceUpdater.ADOPTED : host.obstacle(),
-                    Uni.createFrom().voidItem(),
-                    clock));
+        .chain(host ->
+            updater.ask(
+                new HookObjects(
+                    stored.owner(),
+                    host.current(),
+                    Optional.of(config.deepCopy().set("spec", specs.current()))),
+                new HookObjects(
+                    machine,
+                    host.desired(),
+                    Optional.of(config.deepCopy().set("spec", specs.desired()))),
+                adopted ? InPlaceUpdater.ADOPTED : host.obstacle(),
+                Uni.createFrom().voidItem(),
+                clock));
   }
 
   private static Uni<HostChange> previewChange(
@@ -107,9 +104,8 @@ class CanUpdateMachine extends UpdaterOperation<InPlaceUpdates.Question> {
     return Uni.combine()
         .all()
         .unis(clones.previewDefaults(host), clones.previewCloning(host, template.name))
-        .with(
-            (current, desired) ->
-                new HostChange(current.set("metadata", desired.get("metadata")), desired, ""))
+        .with((current, desired) ->
+            new HostChange(current.set("metadata", desired.get("metadata")), desired, ""))
         .onFailure(UpdaterClient::isRejection)
         .recoverWithUni(rejection -> replacement.apply(rejection.getMessage()));
   }

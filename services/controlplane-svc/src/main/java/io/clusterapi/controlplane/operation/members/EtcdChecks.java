@@ -82,12 +82,11 @@ class EtcdChecks implements WatchRequestListener {
         .onFailure()
         .recoverWithItem(false)
         .subscribe()
-        .with(
-            confirmed -> {
-              if (!confirmed && byOwner.containsKey(uid)) {
-                observations.deliver(cluster, uid, check.outdated());
-              }
-            });
+        .with(confirmed -> {
+          if (!confirmed && byOwner.containsKey(uid)) {
+            observations.deliver(cluster, uid, check.outdated());
+          }
+        });
   }
 
   @PreDestroy

@@ -39,10 +39,9 @@ class MoveEtcdLeader implements OperationHandler {
     EtcdMember member =
         etcd.view(nodes)
             .member(target)
-            .orElseThrow(
-                () ->
-                    OperationFailure.terminal(
-                        "EtcdMemberNotFound", "etcd has no member on Node " + target));
+            .orElseThrow(() ->
+                OperationFailure.terminal(
+                    "EtcdMemberNotFound", "etcd has no member on Node " + target));
     etcd.moveLeader(nodes, member.id());
     return OperationResult.done();
   }

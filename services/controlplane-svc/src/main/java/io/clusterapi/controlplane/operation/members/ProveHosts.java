@@ -121,10 +121,9 @@ class ProveHosts implements HostAdopter {
         own ->
             trust.readClusterInfo().stream()
                 .map(Pem::certificates)
-                .allMatch(
-                    published ->
-                        HostProofs.isCurrentTrust(
-                            Pem.certificates(own.certificate()), published, rotating)));
+                .allMatch(published ->
+                    HostProofs.isCurrentTrust(
+                        Pem.certificates(own.certificate()), published, rotating)));
     require(
         visit,
         CertificatePurpose.FRONT_PROXY_CA,

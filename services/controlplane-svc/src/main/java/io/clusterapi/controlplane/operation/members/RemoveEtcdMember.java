@@ -65,22 +65,20 @@ class RemoveEtcdMember implements OperationHandler {
     stray
         .map(member -> EtcdQuorum.blocksRemoving(seen, healthy, member))
         .orElseGet(() -> EtcdQuorum.blocksRemoving(seen, healthy, name))
-        .ifPresent(
-            problem -> {
-              throw OperationFailure.transientProblem("EtcdQuorumAtRisk", problem, null);
-            });
+        .ifPresent(problem -> {
+          throw OperationFailure.transientProblem("EtcdQuorumAtRisk", problem, null);
+        });
     EtcdMember leaving = victim.orElseThrow();
     if (view.leaderId() == leaving.id()) {
       EtcdMember successor =
           view.members().stream()
               .filter(member -> member.id() != leaving.id() && healthy.contains(member.name()))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      OperationFailure.transientProblem(
-                          "EtcdQuorumAtRisk",
-                          "no healthy etcd member can take over leadership from " + name,
-                          null));
+              .orElseThrow(() ->
+                  OperationFailure.transientProblem(
+                      "EtcdQuorumAtRisk",
+                      "no healthy etcd member can take over leadership from " + name,
+                      null));
       handOver(etcd, nodes, successor);
     }
     etcd.removeMember(nodes, leaving.id());
@@ -119,10 +117,9 @@ class RemoveEtcdMember implements OperationHandler {
         view.quorate(),
         view.leader().map(EtcdMember::name).orElse(""),
         view.members().stream()
-            .map(
-                member ->
-                    new EtcdObservation.Member(
-                        member.hexId(), member.name(), member.learner(), view.alarmsOf(member)))
+            .map(member ->
+                new EtcdObservation.Member(
+                    member.hexId(), member.name(), member.learner(), view.alarmsOf(member)))
             .toList());
   }
 }

@@ -33,13 +33,12 @@ class CheckNewMachine implements OperationHandler {
   @Override
   public Uni<OperationResult> run(OperationTry attempt) {
     return MachineChecks.findProblem(services, attempt)
-        .map(
-            problem -> {
-              if (problem.isPresent()) {
-                throw classify(problem.get(), attempt);
-              }
-              return OperationResult.done();
-            });
+        .map(problem -> {
+          if (problem.isPresent()) {
+            throw classify(problem.get(), attempt);
+          }
+          return OperationResult.done();
+        });
   }
 
   private static OperationFailure classify(MachineChecks.Problem problem, OperationTry attempt) {

@@ -82,14 +82,13 @@ class CopyDownloads {
   /** Where a node finds a copy. */
   String url(String namespace, String store, String name) {
     return base.map(start -> String.join("/", start, namespace, store, name))
-        .orElseThrow(
-            () ->
-                OperationFailure.terminal(
-                    "DownloadsOff",
-                    "SnapshotStore "
-                        + store
-                        + " uses spec.folder, so nodes cannot download from it without the setting"
-                        + " capi.restore.url; ask an administrator to set it"));
+        .orElseThrow(() ->
+            OperationFailure.terminal(
+                "DownloadsOff",
+                "SnapshotStore "
+                    + store
+                    + " uses spec.folder, so nodes cannot download from it without the setting"
+                    + " capi.restore.url; ask an administrator to set it"));
   }
 
   private void answer(HttpServerRequest request) {

@@ -82,18 +82,15 @@ class CopySnapshot implements OperationHandler {
     return secrets
         .certificates(request.namespace(), request.cluster())
         .onFailure(PkiException.class)
-        .transform(
-            e ->
-                OperationFailure.terminal(
-                    "CertificatesUnusable",
-                    e.getMessage()
-                        + "; delete the Secret so that it is restored from the snapshot"))
-        .flatMap(
-            existing ->
-                stores.with(
-                    request.namespace(),
-                    request.text("store"),
-                    archive -> copy(request, existing, archive)));
+        .transform(e ->
+            OperationFailure.terminal(
+                "CertificatesUnusable",
+                e.getMessage() + "; delete the Secret so that it is restored from the snapshot"))
+        .flatMap(existing ->
+            stores.with(
+                request.namespace(),
+                request.text("store"),
+                archive -> copy(request, existing, archive)));
   }
 
   OperationResult copy(Request request, ClusterCertificates existing, SnapshotArchive archive)

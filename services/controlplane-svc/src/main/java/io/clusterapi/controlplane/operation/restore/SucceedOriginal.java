@@ -73,17 +73,16 @@ class SucceedOriginal implements OperationHandler {
     Request request = Request.of(attempt);
     return secrets
         .access(request.namespace(), request.cluster())
-        .flatMap(
-            own ->
-                stores.with(
-                    request.namespace(),
-                    request.text("store"),
-                    archive ->
-                        succeed(
-                            request,
-                            own,
-                            archive,
-                            (endpoint, authority) -> answers(request, own, endpoint, authority))))
+        .flatMap(own ->
+            stores.with(
+                request.namespace(),
+                request.text("store"),
+                archive ->
+                    succeed(
+                        request,
+                        own,
+                        archive,
+                        (endpoint, authority) -> answers(request, own, endpoint, authority))))
         .onFailure(PkiException.class)
         .transform(e -> OperationFailure.terminal("CertificatesUnusable", e.getMessage()))
         .onFailure(WorkloadException.class)
@@ -185,20 +184,18 @@ class SucceedOriginal implements OperationHandler {
   private boolean answers(
       Request request, OwnSecrets.Access own, String endpoint, Credentials authority) {
     return SERVER_NAMES.stream()
-        .map(
-            name ->
-                AdminKubeconfig.create(
-                    request.cluster(),
-                    "https://" + endpoint,
-                    name,
-                    authority,
-                    KeyAlgorithm.ECDSA_P256,
-                    keys,
-                    clock.instant(),
-                    keys.random()))
-        .flatMap(
-            direct ->
-                Stream.of(direct, KubeconfigProxy.carryOver(own.kubeconfig(), direct)).distinct())
+        .map(name ->
+            AdminKubeconfig.create(
+                request.cluster(),
+                "https://" + endpoint,
+                name,
+                authority,
+                KeyAlgorithm.ECDSA_P256,
+                keys,
+                clock.instant(),
+                keys.random()))
+        .flatMap(direct ->
+            Stream.of(direct, KubeconfigProxy.carryOver(own.kubeconfig(), direct)).distinct())
         .anyMatch(kubeconfig -> workload.answers(request, kubeconfig));
   }
 }

@@ -52,19 +52,16 @@ class WriteRotatedCredentials implements OperationHandler {
     return secrets
         .named(request.namespace(), write.inputs())
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .map(
-            stored ->
-                write.run(
-                    stored,
-                    purpose ->
-                        ClusterCertificates.generate(
-                            purpose, request.settings(), keys, clock.instant(), keys.random()),
-                    clock.instant()))
-        .map(
-            result ->
-                new OperationResult(
-                    Mapper.valueToTree(result.trustIds()).toString(),
-                    List.copyOf(result.secrets())))
+        .map(stored ->
+            write.run(
+                stored,
+                purpose ->
+                    ClusterCertificates.generate(
+                        purpose, request.settings(), keys, clock.instant(), keys.random()),
+                clock.instant()))
+        .map(result ->
+            new OperationResult(
+                Mapper.valueToTree(result.trustIds()).toString(), List.copyOf(result.secrets())))
         .onFailure(PkiException.class)
         .transform(
             e -> OperationFailure.transientProblem("CredentialsUnusable", e.getMessage(), e));

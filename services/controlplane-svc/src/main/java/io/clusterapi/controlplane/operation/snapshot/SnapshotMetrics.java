@@ -59,12 +59,10 @@ class SnapshotMetrics implements WatchRequestListener {
                 .description(
                     "1 if the cluster's most recent snapshot failed, or if the most recent snapshot of any"
                         + " of its EtcdSnapshotSchedules failed"))
-        .map(
-            gauge ->
-                gauge
-                    .tags(
-                        "cluster_namespace", cluster.namespace(), "cluster_name", cluster.cluster())
-                    .register(registry))
+        .map(gauge ->
+            gauge
+                .tags("cluster_namespace", cluster.namespace(), "cluster_name", cluster.cluster())
+                .register(registry))
         .toList();
   }
 

@@ -87,31 +87,20 @@ public class SnapshotStores {
   Uni<Store> find(String namespace, String name) {
     return resources
         .find(Kinds.of(SnapshotStore.class), namespace, name)
-        .map(
-            found ->
-                found.orElseThrow(
-                    () ->
-                        failure(
-                            SnapshotReason.StoreUnusable,
-                            name,
-                            "the SnapshotStore does not exist; create it")))
+        .map(found ->
+            found.orElseThrow(() ->
+                failure(
+                    SnapshotReason.StoreUnusable,
+                    name,
+                    "the SnapshotStore does not exist; create it")))
         .map(stored -> Mapper.fromTree(stored.object(), SnapshotStore.class).getSpec())
-        .chain(
-            spec ->
-                resources
-                    .find(
-                        Kinds.of(Secret.class),
-                        namespace,
-                        SnapshotStoreController.secretNames(spec))
-                    .attachContext()
-                    .map(
-                        secrets ->
-                            new Store(
-                                namespace,
-                                name,
-                                spec,
-                                secrets.get(),
-                                CallNotes.in(secrets.context()))));
+        .chain(spec ->
+            resources
+                .find(Kinds.of(Secret.class), namespace, SnapshotStoreController.secretNames(spec))
+                .attachContext()
+                .map(secrets ->
+                    new Store(
+                        namespace, name, spec, secrets.get(), CallNotes.in(secrets.context()))));
   }
 
   private static OperationFailure failure(SnapshotReason reason, String store, String problem) {
@@ -203,11 +192,10 @@ public class SnapshotStores {
 
     private ObjectStore folder() {
       String below =
-          root.orElseThrow(
-              () ->
-                  unusable(
-                      "spec.folder needs the setting capi.snapshots.folder; ask an"
-                          + " administrator to set it, or use spec.s3"));
+          root.orElseThrow(() ->
+              unusable(
+                  "spec.folder needs the setting capi.snapshots.folder; ask an"
+                      + " administrator to set it, or use spec.s3"));
       return new FolderStore(Path.of(below, spec.folder.name));
     }
 

@@ -52,14 +52,13 @@ public final class TransferPlaces {
   /** Runs the work if it is the namespace's turn, and else fails as throttled. */
   public <T> Uni<T> run(String namespace, Supplier<Uni<? extends T>> work) {
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              take(namespace);
-              return Uni.createFrom()
-                  .<T>deferred(work)
-                  .onTermination()
-                  .invoke(() -> release(namespace));
-            });
+        .deferred(() -> {
+          take(namespace);
+          return Uni.createFrom()
+              .<T>deferred(work)
+              .onTermination()
+              .invoke(() -> release(namespace));
+        });
   }
 
   private synchronized void take(String namespace) {

@@ -85,10 +85,8 @@ class UseSnapshotStore implements OperationHandler {
       case TAKE ->
           stores
               .find(namespace, store)
-              .chain(
-                  found ->
-                      workload.visit(
-                          attempt, visit -> found.use(archive -> take(archive, id, visit))));
+              .chain(found ->
+                  workload.visit(attempt, visit -> found.use(archive -> take(archive, id, visit))));
       case IMPORT ->
           stores.with(namespace, store, archive -> importStored(archive, request.cluster(), id));
       case READ, VERIFY ->

@@ -138,10 +138,9 @@ public final class AccessGrantController implements Controller<AccessGrant> {
     }
     long held =
         snapshot.all(AccessGrant.class).stream()
-            .filter(
-                other ->
-                    other.getSpec().user.equals(grant.getSpec().user)
-                        && !Metadata.uid(other).equals(Metadata.uid(grant)))
+            .filter(other ->
+                other.getSpec().user.equals(grant.getSpec().user)
+                    && !Metadata.uid(other).equals(Metadata.uid(grant)))
             .filter(other -> isSigned(other) || !snapshot.operations(Metadata.uid(other)).isEmpty())
             .count();
     return held < MOST_FOR_A_USER

@@ -81,10 +81,9 @@ public final class AdoptedMembers {
     KubeadmControlPlane declared =
         snapshot.all(KubeadmControlPlane.class).stream()
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new Refused(
-                        "the cluster restored from the backup has no KubeadmControlPlane. Use a newer backup"));
+            .orElseThrow(() ->
+                new Refused(
+                    "the cluster restored from the backup has no KubeadmControlPlane. Use a newer backup"));
     RunningSpec running = memory(declared, snapshot).running();
     String version = declared.getSpec().version;
     return running == null

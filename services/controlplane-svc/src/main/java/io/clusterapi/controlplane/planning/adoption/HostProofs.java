@@ -63,14 +63,13 @@ public final class HostProofs {
     return adoption
         .withFates(fates)
         .examine(this::prove)
-        .examine(
-            host -> {
-              if (!names.add(host.name())) {
-                throw new Refused(
-                    "another instance has the same Machine name. Remove one of the two instances");
-              }
-              return host;
-            });
+        .examine(host -> {
+          if (!names.add(host.name())) {
+            throw new Refused(
+                "another instance has the same Machine name. Remove one of the two instances");
+          }
+          return host;
+        });
   }
 
   /**
@@ -120,11 +119,10 @@ public final class HostProofs {
   private List<NodeObservation> findNodes(YoungerHost host) {
     CloudSearch.Host marks = host.marked().host();
     return nodes.stream()
-        .filter(
-            node ->
-                node.providerId().isEmpty()
-                    ? node.name().equals(marks.hostname())
-                    : CloudSearch.names(node.providerId(), marks.providerIdEnd()))
+        .filter(node ->
+            node.providerId().isEmpty()
+                ? node.name().equals(marks.hostname())
+                : CloudSearch.names(node.providerId(), marks.providerIdEnd()))
         // A dead Node of a reused host does not show that it has joined again.
         .filter(node -> isReady(node) || !isOfAnother(node, host.name()))
         .toList();

@@ -80,12 +80,11 @@ final class BootstrapScope extends PlanningScope<KubeadmConfig, BootstrapMemory>
   boolean initialized() {
     return cluster.initialized()
         || snapshot().all(KubeadmControlPlane.class).stream()
-            .anyMatch(
-                found ->
-                    found.getStatus() != null
-                        && found.getStatus().initialization != null
-                        && Boolean.TRUE.equals(
-                            found.getStatus().initialization.controlPlaneInitialized));
+            .anyMatch(found ->
+                found.getStatus() != null
+                    && found.getStatus().initialization != null
+                    && Boolean.TRUE.equals(
+                        found.getStatus().initialization.controlPlaneInitialized));
   }
 
   /** The number of the cluster's finished restores. A snapshot lacks the tokens made after it. */
@@ -133,18 +132,15 @@ final class BootstrapScope extends PlanningScope<KubeadmConfig, BootstrapMemory>
     return snapshot
         .view(MachineDesired.class, "Machine", name)
         .filter(machine -> isFor(machine, name))
-        .or(
-            () ->
-                owner(config)
-                    .flatMap(
-                        owner -> snapshot.view(MachineDesired.class, "Machine", owner.getName())))
-        .or(
-            () ->
-                Metadata.annotations(config).containsKey(Labels.KUBERNETES_VERSION)
-                    ? Optional.empty()
-                    : snapshot.views(MachineDesired.class).stream()
-                        .filter(machine -> isFor(machine, name))
-                        .findFirst());
+        .or(() ->
+            owner(config)
+                .flatMap(owner -> snapshot.view(MachineDesired.class, "Machine", owner.getName())))
+        .or(() ->
+            Metadata.annotations(config).containsKey(Labels.KUBERNETES_VERSION)
+                ? Optional.empty()
+                : snapshot.views(MachineDesired.class).stream()
+                    .filter(machine -> isFor(machine, name))
+                    .findFirst());
   }
 
   /** Whether a Machine refers to the configuration of this name. */

@@ -70,17 +70,16 @@ public final class ConfigAdoption implements ClusterPlanner {
     }
     return snapshot
         .sharedNamed(KubeadmConfig.class, name)
-        .map(
-            found -> {
-              KubeadmConfig next = Mapper.copy(found, KubeadmConfig.class);
-              Metadata.setLabel(next, Labels.CLUSTER, snapshot.cluster());
-              return new Effect.Update(
-                  next,
-                  Note.of(
-                      ControlPlaneReason.Adopted,
-                      "%s %s refers to this KubeadmConfig",
-                      userKind,
-                      userName));
-            });
+        .map(found -> {
+          KubeadmConfig next = Mapper.copy(found, KubeadmConfig.class);
+          Metadata.setLabel(next, Labels.CLUSTER, snapshot.cluster());
+          return new Effect.Update(
+              next,
+              Note.of(
+                  ControlPlaneReason.Adopted,
+                  "%s %s refers to this KubeadmConfig",
+                  userKind,
+                  userName));
+        });
   }
 }

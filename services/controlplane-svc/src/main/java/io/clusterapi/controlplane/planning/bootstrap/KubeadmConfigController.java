@@ -340,10 +340,9 @@ public final class KubeadmConfigController implements Controller<KubeadmConfig> 
               cluster.summary(),
               scope.version(),
               snapshot.all(KubeadmControlPlane.class).stream()
-                  .map(
-                      found ->
-                          Metadata.annotations(found)
-                              .getOrDefault(RolloutAnnotations.HELD_AT, found.getSpec().version))
+                  .map(found ->
+                      Metadata.annotations(found)
+                          .getOrDefault(RolloutAnnotations.HELD_AT, found.getSpec().version))
                   .findFirst()
                   .orElse(scope.version()),
               certificates,

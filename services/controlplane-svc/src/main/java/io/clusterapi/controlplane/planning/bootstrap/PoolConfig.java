@@ -70,14 +70,12 @@ final class PoolConfig {
     Optional<OwnerReference> owner = Metadata.controller(config);
     return snapshot.views(PoolInstancesDesired.class).stream()
         .filter(pool -> refersTo(pool, config))
-        .filter(
-            pool ->
-                owner
-                    .map(
-                        found ->
-                            found.getKind().equals(POOL)
-                                && found.getName().equals(pool.getMeta().getName()))
-                    .orElse(true))
+        .filter(pool ->
+            owner
+                .map(found ->
+                    found.getKind().equals(POOL)
+                        && found.getName().equals(pool.getMeta().getName()))
+                .orElse(true))
         .findFirst();
   }
 
@@ -127,11 +125,8 @@ final class PoolConfig {
             ? Optional.of("Waiting for spec.template.spec.version of the MachinePool to be set")
             : KubeadmConfigController.unmetPrecondition(
                     BootstrapScope.Role.JOIN_WORKER, authority.isPresent(), scope)
-                .or(
-                    () ->
-                        key.isEmpty()
-                            ? Optional.of(TokenKey.describeWait(scope))
-                            : Optional.empty())
+                .or(() ->
+                    key.isEmpty() ? Optional.of(TokenKey.describeWait(scope)) : Optional.empty())
                 .or(() -> withToken ? renewToken(key.orElseThrow(), scope) : Optional.empty());
     if (waiting.isPresent()) {
       scope.conditions().setWaiting(waiting.get());
@@ -185,14 +180,11 @@ final class PoolConfig {
         Stream.of("contentFrom", "passwdFrom")
             .flatMap(field -> spec.findValues(field).stream())
             .map(from -> from.path("secret"))
-            .map(
-                source ->
-                    StoredSecrets.secretValue(
-                            scope.snapshot(),
-                            source.path("name").asText(),
-                            source.path("key").asText())
-                        .map(ChildNames::token)
-                        .orElse("missing"))
+            .map(source ->
+                StoredSecrets.secretValue(
+                        scope.snapshot(), source.path("name").asText(), source.path("key").asText())
+                    .map(ChildNames::token)
+                    .orElse("missing"))
             .toList();
     return values.isEmpty() ? "" : ChildNames.token(key.value(), String.join(",", values));
   }
@@ -244,21 +236,19 @@ final class PoolConfig {
   private static void deleteOtherSecrets(
       String current, Optional<String> kept, BootstrapScope scope) {
     scope.snapshot().all(Secret.class).stream()
-        .filter(
-            secret ->
-                Metadata.isControlledBy(secret, scope.object())
-                    && !Metadata.name(secret).equals(current)
-                    && !Metadata.name(secret).equals(TokenKey.secretName(scope))
-                    && !kept.equals(Optional.of(Metadata.name(secret))))
-        .forEach(
-            secret ->
-                scope.effect(
-                    new Effect.Delete(
-                        secret,
-                        Note.of(
-                            ControlPlaneReason.BootstrapDataRendered,
-                            "Secret %s replaces this bootstrap data",
-                            current))));
+        .filter(secret ->
+            Metadata.isControlledBy(secret, scope.object())
+                && !Metadata.name(secret).equals(current)
+                && !Metadata.name(secret).equals(TokenKey.secretName(scope))
+                && !kept.equals(Optional.of(Metadata.name(secret))))
+        .forEach(secret ->
+            scope.effect(
+                new Effect.Delete(
+                    secret,
+                    Note.of(
+                        ControlPlaneReason.BootstrapDataRendered,
+                        "Secret %s replaces this bootstrap data",
+                        current))));
   }
 
   private static String sortedText(KubeadmConfigSpec spec) {

@@ -27,18 +27,17 @@ final class RenderedSpec {
   static Optional<KubeadmConfigSpec> findHeld(PoolInstancesDesired pool, BootstrapScope scope) {
     return find(scope)
         .filter(_ -> PoolSettings.isHeld(pool.getMeta().getAnnotations(), scope.object()))
-        .map(
-            secret -> {
-              try {
-                return Mapper.json()
-                    .readValue(ClusterSecrets.readValue(secret), KubeadmConfigSpec.class);
-              } catch (JsonProcessingException _) {
-                throw new PkiException(
-                    "Secret "
-                        + Metadata.name(secret)
-                        + " does not contain a KubeadmConfig spec; delete it");
-              }
-            });
+        .map(secret -> {
+          try {
+            return Mapper.json()
+                .readValue(ClusterSecrets.readValue(secret), KubeadmConfigSpec.class);
+          } catch (JsonProcessingException _) {
+            throw new PkiException(
+                "Secret "
+                    + Metadata.name(secret)
+                    + " does not contain a KubeadmConfig spec; delete it");
+          }
+        });
   }
 
   /** Keeps the spec if the pool's rollouts may be held. Returns the name of its Secret then. */
@@ -68,10 +67,9 @@ final class RenderedSpec {
 
   private static Optional<Secret> find(BootstrapScope scope) {
     return scope.snapshot().all(Secret.class).stream()
-        .filter(
-            secret ->
-                PoolBootstrap.KEPT_SPEC.equals(secret.getType())
-                    && Metadata.isControlledBy(secret, scope.object()))
+        .filter(secret ->
+            PoolBootstrap.KEPT_SPEC.equals(secret.getType())
+                && Metadata.isControlledBy(secret, scope.object()))
         .findFirst();
   }
 }

@@ -29,13 +29,10 @@ final class RestoredInit {
     return Optional.of(
         Restores.findRunning(scope.cluster(), snapshot)
             .filter(restore -> Restores.memory(restore, snapshot).phase() == Phase.Booting)
-            .flatMap(
-                restore ->
-                    Restores.findScript(
-                        restore, Restores.memory(restore, snapshot).copy(), snapshot))
-            .orElseThrow(
-                () ->
-                    new BootstrapException(
-                        "No EtcdRestore provides a snapshot for this Machine to start from; create a new EtcdRestore")));
+            .flatMap(restore ->
+                Restores.findScript(restore, Restores.memory(restore, snapshot).copy(), snapshot))
+            .orElseThrow(() ->
+                new BootstrapException(
+                    "No EtcdRestore provides a snapshot for this Machine to start from; create a new EtcdRestore")));
   }
 }

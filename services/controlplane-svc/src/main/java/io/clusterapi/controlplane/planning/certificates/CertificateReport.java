@@ -40,12 +40,11 @@ public record CertificateReport(Map<String, Instant> ends) {
     ClusterSnapshot snapshot = scope.snapshot();
     snapshot
         .sharedNamed(Secret.class, ClusterSecrets.kubeconfigName(snapshot.cluster()))
-        .ifPresent(
-            kubeconfig ->
-                Metadata.setAnnotation(
-                    scope.object(),
-                    CertificateEnds.ANNOTATION,
-                    CertificateEnds.format(read(kubeconfig, snapshot))));
+        .ifPresent(kubeconfig ->
+            Metadata.setAnnotation(
+                scope.object(),
+                CertificateEnds.ANNOTATION,
+                CertificateEnds.format(read(kubeconfig, snapshot))));
     observe(scope);
   }
 
@@ -57,10 +56,8 @@ public record CertificateReport(Map<String, Instant> ends) {
         ControlPlaneMachine.all(scope.object(), scope.memory(), scope.snapshot());
     ExpiryCondition.update(ends, machines, scope);
     machines.stream()
-        .flatMap(
-            machine ->
-                Stream.of(
-                    CertificateExpiry.overridden(machine), CertificateExpiry.recorded(machine)))
+        .flatMap(machine ->
+            Stream.of(CertificateExpiry.overridden(machine), CertificateExpiry.recorded(machine)))
         .flatMap(Optional::stream)
         .min(Comparator.naturalOrder())
         .ifPresent(end -> ends.put("machines", end));
@@ -73,15 +70,13 @@ public record CertificateReport(Map<String, Instant> ends) {
     Map<String, Instant> ends = new TreeMap<>();
     for (CertificatePurpose purpose : CertificatePurpose.values()) {
       if (purpose != CertificatePurpose.SERVICE_ACCOUNT) {
-        findEnd(
-                () ->
-                    snapshot
-                        .sharedNamed(Secret.class, purpose.secretName(snapshot.cluster()))
-                        .map(
-                            secret ->
-                                Pem.certificate(ClusterSecrets.read(secret).certificate())
-                                    .getNotAfter()
-                                    .toInstant()))
+        findEnd(() ->
+                snapshot
+                    .sharedNamed(Secret.class, purpose.secretName(snapshot.cluster()))
+                    .map(secret ->
+                        Pem.certificate(ClusterSecrets.read(secret).certificate())
+                            .getNotAfter()
+                            .toInstant()))
             .ifPresent(end -> ends.put(purpose.suffix(), end));
       }
     }

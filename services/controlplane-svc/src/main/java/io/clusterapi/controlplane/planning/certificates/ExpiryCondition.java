@@ -73,11 +73,10 @@ final class ExpiryCondition {
     recorded
         .filter(this::isNear)
         .or(() -> CertificateExpiry.overridden(machine).filter(this::isNear))
-        .ifPresent(
-            expiry ->
-                expiring.add(
-                    "%s expire at %s. %s"
-                        .formatted(subject, expiry, describeRenewal(machine, expiry))));
+        .ifPresent(expiry ->
+            expiring.add(
+                "%s expire at %s. %s"
+                    .formatted(subject, expiry, describeRenewal(machine, expiry))));
   }
 
   private String describeRenewal(ControlPlaneMachine machine, Instant expiry) {

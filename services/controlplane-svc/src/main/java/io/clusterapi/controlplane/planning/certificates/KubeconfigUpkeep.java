@@ -109,9 +109,8 @@ public final class KubeconfigUpkeep {
     String name = CertificatePurpose.CLUSTER_CA.secretName(scope.cluster().name());
     return Rotations.findRunning(scope.snapshot())
         .map(rotation -> Rotations.memory(rotation, scope.snapshot()).written().get(name))
-        .filter(
-            written ->
-                Certificates.findTrustId(name, scope.snapshot()).equals(Optional.of(written)))
+        .filter(written ->
+            Certificates.findTrustId(name, scope.snapshot()).equals(Optional.of(written)))
         .isPresent();
   }
 
@@ -183,9 +182,8 @@ public final class KubeconfigUpkeep {
       return authority.isPresent()
           && snapshot
               .sharedNamed(Secret.class, ClusterSecrets.kubeconfigName(snapshot.cluster()))
-              .filter(
-                  secret ->
-                      AdminKubeconfig.follows(ClusterSecrets.readValue(secret), authority.get()))
+              .filter(secret ->
+                  AdminKubeconfig.follows(ClusterSecrets.readValue(secret), authority.get()))
               .isPresent();
     } catch (PkiException _) {
       return false;

@@ -108,9 +108,8 @@ public final class Metadata {
   /** Sets the controller owner, replacing any other. */
   public static void setController(HasMetadata object, OwnerReference owner) {
     List<OwnerReference> owners = new ArrayList<>(owners(object));
-    owners.removeIf(
-        other ->
-            Boolean.TRUE.equals(other.getController()) || other.getUid().equals(owner.getUid()));
+    owners.removeIf(other ->
+        Boolean.TRUE.equals(other.getController()) || other.getUid().equals(owner.getUid()));
     owners.add(owner);
     object.getMetadata().setOwnerReferences(owners);
   }

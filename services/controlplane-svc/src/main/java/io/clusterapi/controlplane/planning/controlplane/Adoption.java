@@ -68,31 +68,27 @@ public final class Adoption implements ClusterPlanner {
     boolean owns = cluster.getMeta().getDeletedAt() == null;
     return snapshot
         .sharedNamed(KubeadmControlPlane.class, reference.getName())
-        .filter(
-            found ->
-                !clusterName.equals(Metadata.labels(found).get(Labels.CLUSTER))
-                    || (owns
-                        && (!found.hasOwnerReferenceFor(cluster.getMeta().getUid())
-                            || lacksController(found, cluster))))
-        .map(
-            found -> {
-              KubeadmControlPlane next = Mapper.copy(found, KubeadmControlPlane.class);
-              Metadata.setLabel(next, Labels.CLUSTER, clusterName);
-              if (owns) {
-                ClusterOwner.add(next, cluster.getMeta());
-              }
-              if (owns && lacksController(next, cluster)) {
-                next.getOwnerReferenceFor(cluster.getMeta().getUid())
-                    .orElseThrow()
-                    .setController(true);
-              }
-              return new Effect.Update(
-                  next,
-                  Note.of(
-                      ControlPlaneReason.Adopted,
-                      "Cluster %s refers to this object as its control plane",
-                      clusterName));
-            });
+        .filter(found ->
+            !clusterName.equals(Metadata.labels(found).get(Labels.CLUSTER))
+                || (owns
+                    && (!found.hasOwnerReferenceFor(cluster.getMeta().getUid())
+                        || lacksController(found, cluster))))
+        .map(found -> {
+          KubeadmControlPlane next = Mapper.copy(found, KubeadmControlPlane.class);
+          Metadata.setLabel(next, Labels.CLUSTER, clusterName);
+          if (owns) {
+            ClusterOwner.add(next, cluster.getMeta());
+          }
+          if (owns && lacksController(next, cluster)) {
+            next.getOwnerReferenceFor(cluster.getMeta().getUid()).orElseThrow().setController(true);
+          }
+          return new Effect.Update(
+              next,
+              Note.of(
+                  ControlPlaneReason.Adopted,
+                  "Cluster %s refers to this object as its control plane",
+                  clusterName));
+        });
   }
 
   /** A Cluster controls the control plane that its topology makes. */

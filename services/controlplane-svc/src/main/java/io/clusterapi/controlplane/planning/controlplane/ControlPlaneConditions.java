@@ -196,13 +196,12 @@ final class ControlPlaneConditions {
         versions.isEmpty()
             ? null
             : versions.entrySet().stream()
-                .map(
-                    entry -> {
-                      StatusVersion version = new StatusVersion();
-                      version.version = entry.getKey();
-                      version.replicas = entry.getValue();
-                      return version;
-                    })
+                .map(entry -> {
+                  StatusVersion version = new StatusVersion();
+                  version.version = entry.getKey();
+                  version.replicas = entry.getValue();
+                  return version;
+                })
                 .toList();
     status.version = versions.isEmpty() ? status.version : versions.keySet().iterator().next();
   }
@@ -258,11 +257,10 @@ final class ControlPlaneConditions {
     List<String> problems = new ArrayList<>();
     scope
         .addOns()
-        .forEach(
-            (name, report) ->
-                report
-                    .filter(problem -> !problem.isEmpty())
-                    .ifPresent(problem -> problems.add(name + ": " + problem)));
+        .forEach((name, report) ->
+            report
+                .filter(problem -> !problem.isEmpty())
+                .ifPresent(problem -> problems.add(name + ": " + problem)));
     if (!problems.isEmpty()) {
       set(
           Conditions.of(
@@ -309,16 +307,15 @@ final class ControlPlaneConditions {
   private Condition remediating() {
     List<Source> marked =
         Remediation.marked(scope).stream()
-            .map(
-                machine ->
-                    new Source(
-                        "Machine",
-                        machine.name(),
-                        true,
-                        scope
-                            .remediation(machine)
-                            .map(List::of)
-                            .orElseGet(() -> MachineHealth.conditions(machine))))
+            .map(machine ->
+                new Source(
+                    "Machine",
+                    machine.name(),
+                    true,
+                    scope
+                        .remediation(machine)
+                        .map(List::of)
+                        .orElseGet(() -> MachineHealth.conditions(machine))))
             .toList();
     return marked.isEmpty()
         ? Conditions.of("Remediating", false, ControlPlaneReason.NotRemediating.name(), "")
@@ -332,19 +329,17 @@ final class ControlPlaneConditions {
   /** Records the running remediation, else the latest that created one of the Machines. */
   private void setLastRemediation() {
     Remediation.inProgress(scope)
-        .or(
-            () ->
-                machines.stream()
-                    .flatMap(machine -> Remediation.replacementOf(machine).stream())
-                    .max(Comparator.comparing(RemediationData::time)))
-        .ifPresent(
-            data -> {
-              LastRemediation last = new LastRemediation();
-              last.machine = data.machine();
-              last.time = data.time().toString();
-              last.retryCount = data.retryCount();
-              status.lastRemediation = last;
-            });
+        .or(() ->
+            machines.stream()
+                .flatMap(machine -> Remediation.replacementOf(machine).stream())
+                .max(Comparator.comparing(RemediationData::time)))
+        .ifPresent(data -> {
+          LastRemediation last = new LastRemediation();
+          last.machine = data.machine();
+          last.time = data.time().toString();
+          last.retryCount = data.retryCount();
+          status.lastRemediation = last;
+        });
   }
 
   private List<Source> sources(

@@ -228,9 +228,7 @@ final class ControlPlaneHealth {
         }
       }
       if (!lines.isEmpty()) {
-        names
-            .computeIfAbsent(String.join("", lines), _ -> new ArrayList<>())
-            .add(machine.name());
+        names.computeIfAbsent(String.join("", lines), _ -> new ArrayList<>()).add(machine.name());
       }
     }
     List<String> lines = new ArrayList<>();

@@ -206,10 +206,9 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
       scope.upgradeHolds().addAll(waits);
       waits.stream()
           .findFirst()
-          .ifPresent(
-              wait ->
-                  scope.setHoldCause(
-                      new ConditionCause(ConditionCause.Code.SnapshotPending, "", wait)));
+          .ifPresent(wait ->
+              scope.setHoldCause(
+                  new ConditionCause(ConditionCause.Code.SnapshotPending, "", wait)));
     } else if (hold == Obstacle.Downgrade) {
       String running = scope.replacementGate().running().version();
       String found =
@@ -271,9 +270,8 @@ public final class KubeadmControlPlaneController implements Controller<KubeadmCo
         ControlPlaneMachine.all(controlPlane, ControlPlaneMemory.NOTHING, snapshot);
     return machines.isEmpty()
         || machines.stream()
-            .anyMatch(
-                machine ->
-                    Remediation.replacementOf(machine).isEmpty() || runsNode(machine, snapshot));
+            .anyMatch(machine ->
+                Remediation.replacementOf(machine).isEmpty() || runsNode(machine, snapshot));
   }
 
   /**

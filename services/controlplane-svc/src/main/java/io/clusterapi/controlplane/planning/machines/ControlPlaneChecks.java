@@ -22,20 +22,16 @@ public final class ControlPlaneChecks {
     boolean replacing =
         !isBetweenSteps(controlPlane, machines, snapshot)
             || machines.stream()
-                .anyMatch(
-                    machine ->
-                        machine.deleting()
-                            || UpToDate.isUpdating(machine)
-                            || (declared.test(machine) && !ControlPlaneHold.isAvailable(machine)));
+                .anyMatch(machine ->
+                    machine.deleting()
+                        || UpToDate.isUpdating(machine)
+                        || (declared.test(machine) && !ControlPlaneHold.isAvailable(machine)));
     return new CheckGate.Position(
         replacing ? Stage.Replacing : Stage.Ready,
         machines.stream()
-            .map(
-                machine ->
-                    List.of(
-                        machine.name(),
-                        declared.test(machine),
-                        ControlPlaneHold.isAvailable(machine)))
+            .map(machine ->
+                List.of(
+                    machine.name(), declared.test(machine), ControlPlaneHold.isAvailable(machine)))
             .toList(),
         since ->
             machines.stream()

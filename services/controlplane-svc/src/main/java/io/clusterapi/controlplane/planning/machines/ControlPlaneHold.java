@@ -59,11 +59,10 @@ public final class ControlPlaneHold {
     }
     boolean apart = RolloutGate.findRotation(controlPlane).isPresent();
     UpToDate edits =
-        declared.only(
-            line ->
-                !line.equals(UpToDate.EXPIRING)
-                    && !line.equals(UpToDate.REFRESHED)
-                    && !(apart && line.equals(UpToDate.ROTATED)));
+        declared.only(line ->
+            !line.equals(UpToDate.EXPIRING)
+                && !line.equals(UpToDate.REFRESHED)
+                && !(apart && line.equals(UpToDate.ROTATED)));
     List<ControlPlaneMachine> old =
         machines.stream().filter(machine -> !edits.test(machine)).toList();
     long available = machines.stream().filter(ControlPlaneHold::isAvailable).count();
@@ -72,13 +71,10 @@ public final class ControlPlaneHold {
     boolean halfway =
         !old.isEmpty()
             && machines.stream()
-                .anyMatch(
-                    machine ->
-                        reported
-                            ? edits.test(machine)
-                                || machine.deleting()
-                                || UpToDate.isUpdating(machine)
-                            : edits.test(machine) && isAvailable(machine));
+                .anyMatch(machine ->
+                    reported
+                        ? edits.test(machine) || machine.deleting() || UpToDate.isUpdating(machine)
+                        : edits.test(machine) && isAvailable(machine));
     String version = controlPlane.getSpec().version;
     String target = ReplacingFields.fingerprint(controlPlane);
     // An edit stays held while a restore has left no Machine.

@@ -46,9 +46,8 @@ public final class EtcdMembers {
     machines.stream()
         .filter(machine -> machine.healthy(ControlPlaneMachine.ETCD))
         .map(ControlPlaneMachine::nodeName)
-        .filter(
-            name ->
-                etcd == null || etcd.member(name).map(member -> !member.isSilent()).orElse(true))
+        .filter(name ->
+            etcd == null || etcd.member(name).map(member -> !member.isSilent()).orElse(true))
         .forEach(names::add);
     return names;
   }

@@ -23,12 +23,8 @@ public final class FailureDomains {
         .filter(FailureDomain::getControlPlane)
         .map(FailureDomain::getName)
         .min(
-            Comparator.<String>comparingLong(
-                    name ->
-                        count(
-                            machines,
-                            name,
-                            machine -> !machine.deleting() && upToDate.test(machine)))
+            Comparator.<String>comparingLong(name ->
+                    count(machines, name, machine -> !machine.deleting() && upToDate.test(machine)))
                 .thenComparingLong(name -> count(machines, name, _ -> true))
                 .thenComparing(Comparator.naturalOrder()))
         .orElse("");
@@ -51,8 +47,7 @@ public final class FailureDomains {
         .min(
             Comparator.<ControlPlaneMachine>comparingInt(
                     machine -> known.contains(machine.failureDomain()) ? 1 : 0)
-                .thenComparingLong(
-                    machine -> -count(machines, machine.failureDomain(), _ -> true))
+                .thenComparingLong(machine -> -count(machines, machine.failureDomain(), _ -> true))
                 .thenComparing(ControlPlaneMachine::createdAt)
                 .thenComparing(ControlPlaneMachine::name))
         .orElseThrow();

@@ -78,29 +78,26 @@ public final class MachineHealth {
   public static List<Condition> conditions(ControlPlaneMachine machine) {
     return machine
         .observed()
-        .map(
-            seen ->
-                seen.getConditions().stream()
-                    .map(
-                        condition ->
-                            Conditions.of(
-                                condition.getType(),
-                                status(condition.getStatus()),
-                                condition.getReason(),
-                                condition.getMessage()))
-                    .toList())
+        .map(seen ->
+            seen.getConditions().stream()
+                .map(condition ->
+                    Conditions.of(
+                        condition.getType(),
+                        status(condition.getStatus()),
+                        condition.getReason(),
+                        condition.getMessage()))
+                .toList())
         .orElse(List.of());
   }
 
   private Condition condition(String type) {
     return commonCondition(type)
-        .orElseGet(
-            () ->
-                switch (type) {
-                  case LABELS_AND_TAINTS -> labelsAndTaints();
-                  case ETCD_MEMBER -> member();
-                  default -> pod(type);
-                });
+        .orElseGet(() ->
+            switch (type) {
+              case LABELS_AND_TAINTS -> labelsAndTaints();
+              case ETCD_MEMBER -> member();
+              default -> pod(type);
+            });
   }
 
   /**
@@ -148,14 +145,10 @@ public final class MachineHealth {
   private Condition pod(String type) {
     Optional<ComponentHealth> health = machine.component(COMPONENTS.get(type));
     return health
-        .map(
-            known ->
-                Conditions.of(
-                    type, status(known.getStatus()), known.getReason(), known.getMessage()))
-        .orElseGet(
-            () ->
-                uninspected(
-                    type, "The Pod's status has not been read from the workload cluster yet"));
+        .map(known ->
+            Conditions.of(type, status(known.getStatus()), known.getReason(), known.getMessage()))
+        .orElseGet(() ->
+            uninspected(type, "The Pod's status has not been read from the workload cluster yet"));
   }
 
   private Condition member() {

@@ -62,14 +62,13 @@ public final class MachineTemplates {
     return declared == null
         ? List.of()
         : declared.stream()
-            .map(
-                taint ->
-                    MachineTaint.newBuilder()
-                        .setKey(taint.key)
-                        .setValue(taint.value == null ? "" : taint.value)
-                        .setEffect(taint.effect)
-                        .setPropagation(taint.propagation)
-                        .build())
+            .map(taint ->
+                MachineTaint.newBuilder()
+                    .setKey(taint.key)
+                    .setValue(taint.value == null ? "" : taint.value)
+                    .setEffect(taint.effect)
+                    .setPropagation(taint.propagation)
+                    .build())
             .toList();
   }
 

@@ -40,10 +40,9 @@ public final class RenewalSchedule {
         .map(expiry -> expiry.minus(lead.orElse(DEFAULT_LEAD)))
         // Each replacement inherits the template's date, so that date causes only one rollout.
         .filter(due -> !templateOverrides(controlPlane) || requested.isBefore(due))
-        .or(
-            () ->
-                CertificateExpiry.recorded(machine)
-                    .flatMap(expiry -> dueByValidity(requested, expiry, lead)));
+        .or(() ->
+            CertificateExpiry.recorded(machine)
+                .flatMap(expiry -> dueByValidity(requested, expiry, lead)));
   }
 
   /** Without a declared lead that fits, a Machine stays for at least two thirds of the validity. */

@@ -81,9 +81,8 @@ public final class ReplacementGate {
             snapshot,
             () ->
                 ControlPlaneHold.facts(controlPlane, machines, running, declared)
-                    .at(
-                        () ->
-                            ControlPlaneChecks.locate(controlPlane, machines, declared, snapshot)));
+                    .at(() ->
+                        ControlPlaneChecks.locate(controlPlane, machines, declared, snapshot)));
     this.renewing = !machines.stream().allMatch(declared.only(UpToDate.EXPIRING::equals)::test);
     this.newestMember =
         machines.stream()
@@ -119,12 +118,8 @@ public final class ReplacementGate {
     if (Versions.of(version).getMinor() < Versions.of(running.version()).getMinor()
         && snapshot
             .view(ClusterDesired.class)
-            .filter(
-                cluster ->
-                    cluster
-                        .getMeta()
-                        .getAnnotations()
-                        .containsKey(TopologyLabels.SKIP_VERSION_CHECK))
+            .filter(cluster ->
+                cluster.getMeta().getAnnotations().containsKey(TopologyLabels.SKIP_VERSION_CHECK))
             .isEmpty()) {
       return Optional.of(Obstacle.Downgrade);
     }
@@ -234,10 +229,8 @@ public final class ReplacementGate {
         .named(EtcdSnapshot.class, restore.getSpec().snapshotName)
         .map(EtcdSnapshot::getStatus)
         .map(status -> status.kubernetesVersion)
-        .filter(
-            taken ->
-                Versions.of(taken).getMinor()
-                    > Versions.of(controlPlane.getSpec().version).getMinor())
+        .filter(taken ->
+            Versions.of(taken).getMinor() > Versions.of(controlPlane.getSpec().version).getMinor())
         .isPresent();
   }
 

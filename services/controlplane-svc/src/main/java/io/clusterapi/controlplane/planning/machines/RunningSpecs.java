@@ -97,11 +97,10 @@ final class RunningSpecs {
                 .thenComparing(machine -> !machine.deleting())
                 .thenComparing(machine -> Versions.of(machine.version()))
                 .thenComparing(UpToDate::requestedAt)
-                .thenComparing(
-                    machine ->
-                        machine
-                            .config()
-                            .filter(config -> !MachineConfigs.canInitialize(config.getSpec()))
-                            .isPresent()));
+                .thenComparing(machine ->
+                    machine
+                        .config()
+                        .filter(config -> !MachineConfigs.canInitialize(config.getSpec()))
+                        .isPresent()));
   }
 }

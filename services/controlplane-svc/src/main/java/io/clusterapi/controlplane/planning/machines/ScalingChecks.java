@@ -83,12 +83,11 @@ public final class ScalingChecks {
       blockers.add("the workload cluster cannot be reached");
     }
     findPendingVersion(scope)
-        .ifPresent(
-            version ->
-                blockers.add(
-                    "waiting for the upgrade to "
-                        + version
-                        + ", the version in the Cluster's spec.topology"));
+        .ifPresent(version ->
+            blockers.add(
+                "waiting for the upgrade to "
+                    + version
+                    + ", the version in the Cluster's spec.topology"));
     return blockers;
   }
 

@@ -207,16 +207,15 @@ public record UpToDate(Map<String, List<String>> differences) {
   static ObjectNode withoutEmpty(ObjectNode tree) {
     List<String> empty = new ArrayList<>();
     tree.properties()
-        .forEach(
-            field -> {
-              if (field.getValue() instanceof ObjectNode object) {
-                withoutEmpty(object);
-              }
-              if (field.getValue().isNull()
-                  || (field.getValue().isContainerNode() && field.getValue().isEmpty())) {
-                empty.add(field.getKey());
-              }
-            });
+        .forEach(field -> {
+          if (field.getValue() instanceof ObjectNode object) {
+            withoutEmpty(object);
+          }
+          if (field.getValue().isNull()
+              || (field.getValue().isContainerNode() && field.getValue().isEmpty())) {
+            empty.add(field.getKey());
+          }
+        });
     tree.remove(empty);
     return tree;
   }

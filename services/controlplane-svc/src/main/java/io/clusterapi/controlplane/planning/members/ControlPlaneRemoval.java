@@ -98,10 +98,9 @@ public final class ControlPlaneRemoval {
   private static boolean willNeverExist(
       ControlPlaneMachine machine, Optional<WorkersObserved> workers) {
     return workers
-        .map(
-            seen ->
-                seen.getSeenStage() != DeletionStage.NONE
-                    && !seen.getRemainingControlPlane().contains("Machine/" + machine.name()))
+        .map(seen ->
+            seen.getSeenStage() != DeletionStage.NONE
+                && !seen.getRemainingControlPlane().contains("Machine/" + machine.name()))
         .orElse(false);
   }
 

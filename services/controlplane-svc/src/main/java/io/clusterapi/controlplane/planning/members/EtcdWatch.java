@@ -169,11 +169,10 @@ public final class EtcdWatch {
       List<ControlPlaneMachine> machines, EtcdObservation last) {
     return machines.stream()
         .filter(machine -> !machine.nodeName().isEmpty())
-        .anyMatch(
-            machine ->
-                (!machine.deleting() && !machine.healthy(ControlPlaneMachine.ETCD))
-                    || (last != null
-                        && last.member(machine.nodeName()).filter(Member::isSilent).isPresent()));
+        .anyMatch(machine ->
+            (!machine.deleting() && !machine.healthy(ControlPlaneMachine.ETCD))
+                || (last != null
+                    && last.member(machine.nodeName()).filter(Member::isSilent).isPresent()));
   }
 
   /**
@@ -183,12 +182,10 @@ public final class EtcdWatch {
   static Optional<EtcdObservation> current(ControlPlaneScope scope, String purpose) {
     return Optional.ofNullable(scope.memory().etcd())
         .filter(observation -> observation.key().equals(key(scope.machines(), purpose)))
-        .filter(
-            observation ->
-                !scope
-                    .now()
-                    .isAfter(
-                        Instant.ofEpochMilli(observation.observedAt()).plus(EtcdCheck.INTERVAL)));
+        .filter(observation ->
+            !scope
+                .now()
+                .isAfter(Instant.ofEpochMilli(observation.observedAt()).plus(EtcdCheck.INTERVAL)));
   }
 
   /** The last observation, if it was made for this purpose and a moment ago. */

@@ -86,9 +86,8 @@ public final class InPlaceUpdates {
   static boolean plan(
       ControlPlaneMachine machine, Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
     if (!isNext(machine, scope)
-        || etcd.flatMap(
-                known ->
-                    EtcdQuorum.blocksRemoving(known, scope.healthyEtcdNodes(), machine.nodeName()))
+        || etcd.flatMap(known ->
+                EtcdQuorum.blocksRemoving(known, scope.healthyEtcdNodes(), machine.nodeName()))
             .isPresent()
         || !ScalingChecks.blockers(Optional.empty(), etcd, scope).isEmpty()) {
       return false;

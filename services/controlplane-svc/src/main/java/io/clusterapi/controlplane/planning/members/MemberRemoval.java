@@ -42,9 +42,8 @@ public final class MemberRemoval {
         .filter(machine -> machine.waitsAtHook() || EtcdMembers.hasBegun(machine, scope))
         .filter(machine -> !machine.heldByOthers())
         .min(
-            Comparator.comparing(
-                    (ControlPlaneMachine machine) ->
-                        EtcdMembers.removal(machine, scope).state().isEmpty())
+            Comparator.comparing((ControlPlaneMachine machine) ->
+                    EtcdMembers.removal(machine, scope).state().isEmpty())
                 .thenComparing(machine -> machine.healthy(ControlPlaneMachine.ETCD))
                 .thenComparing(ControlPlaneMachine::deletedAt)
                 .thenComparing(ControlPlaneMachine::name));

@@ -218,12 +218,11 @@ public final class Remediation {
                   + " has been created"));
     }
     return ScalingChecks.findPendingVersion(scope)
-        .map(
-            version ->
-                Objection.deferred(
-                    "Waiting for the control plane to begin its upgrade to "
-                        + version
-                        + ", the version in the Cluster's spec.topology"))
+        .map(version ->
+            Objection.deferred(
+                "Waiting for the control plane to begin its upgrade to "
+                    + version
+                    + ", the version in the Cluster's spec.topology"))
         .or(() -> retryObjection(machine, scope))
         .or(() -> scope.initialized() ? stabilityObjection(scope) : Optional.empty());
   }
@@ -327,11 +326,10 @@ public final class Remediation {
   private static Optional<Objection> successorObjection(
       ControlPlaneMachine machine, ControlPlaneScope scope) {
     return SuccessorCheck.plan(machine, ControlPlaneReason.Remediating, scope)
-        .map(
-            check ->
-                Objection.deferred(
-                    "The Machine is still serving requests, so before deleting it, the control plane is "
-                        + check));
+        .map(check ->
+            Objection.deferred(
+                "The Machine is still serving requests, so before deleting it, the control plane is "
+                    + check));
   }
 
   /**

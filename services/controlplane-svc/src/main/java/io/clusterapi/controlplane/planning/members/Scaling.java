@@ -221,9 +221,8 @@ public final class Scaling {
   private static void scaleDown(
       ControlPlaneMachine victim, Optional<EtcdObservation> etcd, ControlPlaneScope scope) {
     Optional<String> unsafe =
-        etcd.flatMap(
-                known ->
-                    EtcdQuorum.blocksRemoving(known, scope.healthyEtcdNodes(), victim.nodeName()))
+        etcd.flatMap(known ->
+                EtcdQuorum.blocksRemoving(known, scope.healthyEtcdNodes(), victim.nodeName()))
             .or(() -> SuccessorCheck.plan(victim, ControlPlaneReason.RollingOut, scope));
     if (unsafe.isPresent()) {
       scope.block(unsafe.get());

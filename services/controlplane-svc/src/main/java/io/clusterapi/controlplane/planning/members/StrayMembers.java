@@ -146,10 +146,8 @@ public final class StrayMembers {
         etcd.quorate()
             && machines.stream()
                 .filter(machine -> !machine.deleting())
-                .allMatch(
-                    machine ->
-                        !machine.nodeName().isEmpty()
-                            && etcd.member(machine.nodeName()).isPresent());
+                .allMatch(machine ->
+                    !machine.nodeName().isEmpty() && etcd.member(machine.nodeName()).isPresent());
     if (!conclusive) {
       return List.of();
     }
@@ -177,21 +175,18 @@ public final class StrayMembers {
     return etcd != null
         && etcd.members().stream()
             .filter(member -> member.id().equals(memberId))
-            .anyMatch(
-                member ->
-                    EtcdQuorum.blocksRemoving(etcd, scope.healthyEtcdNodes(), member).isPresent());
+            .anyMatch(member ->
+                EtcdQuorum.blocksRemoving(etcd, scope.healthyEtcdNodes(), member).isPresent());
   }
 
   private static boolean isRunning(Member member, ClusterSnapshot snapshot) {
     return snapshot
         .view(NodeObserved.class, "Node", member.name())
-        .map(
-            node ->
-                node.getComponents().stream()
-                    .anyMatch(
-                        health ->
-                            health.getComponent().equals(ControlPlaneMachine.ETCD)
-                                && health.getStatus() == ConditionStatus.TRUE))
+        .map(node ->
+            node.getComponents().stream()
+                .anyMatch(health ->
+                    health.getComponent().equals(ControlPlaneMachine.ETCD)
+                        && health.getStatus() == ConditionStatus.TRUE))
         .orElse(false);
   }
 }

@@ -373,9 +373,8 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
 
   private static Optional<String> findUnreadyNode(RestoreScope scope) {
     return scope.machines().stream()
-        .filter(
-            machine ->
-                machine.node().filter(node -> node.getReady() == ConditionStatus.TRUE).isEmpty())
+        .filter(machine ->
+            machine.node().filter(node -> node.getReady() == ConditionStatus.TRUE).isEmpty())
         .map(ControlPlaneMachine::nodeName)
         .findFirst();
   }
@@ -385,9 +384,8 @@ public final class EtcdRestoreController implements Controller<EtcdRestore> {
     List<String> machines =
         snapshot.views(MachineObserved.class).stream()
             .filter(machine -> !machine.getControlPlane() && !machine.getNodeName().isEmpty())
-            .filter(
-                machine ->
-                    snapshot.view(NodeObserved.class, "Node", machine.getNodeName()).isEmpty())
+            .filter(machine ->
+                snapshot.view(NodeObserved.class, "Node", machine.getNodeName()).isEmpty())
             .map(machine -> machine.getMeta().getName())
             .toList();
     return machines.isEmpty()

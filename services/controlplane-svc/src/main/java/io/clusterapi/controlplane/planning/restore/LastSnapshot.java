@@ -106,9 +106,8 @@ final class LastSnapshot {
   private static void giveUp(RestoreScope scope, Optional<EtcdSnapshot> taken, String why) {
     scope.remember(scope.memory().withWhyUnsaved(why));
     taken
-        .filter(
-            found ->
-                found.getStatus() == null || !Boolean.TRUE.equals(found.getStatus().holdsAlarm))
+        .filter(found ->
+            found.getStatus() == null || !Boolean.TRUE.equals(found.getStatus().holdsAlarm))
         .ifPresent(found -> scope.effect(new Effect.Delete(found, new Note(Phase.Checking, why))));
   }
 

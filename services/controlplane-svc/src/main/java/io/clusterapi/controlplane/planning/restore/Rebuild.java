@@ -88,10 +88,9 @@ public final class Rebuild {
         .max(Restores.BY_AGE)
         .map(restore -> restore.getSpec().version)
         // An undo stays one after it has removed the newer version.
-        .filter(
-            version ->
-                version.equals(Metadata.annotations(scope.object()).get(EtcdRestore.VERSION))
-                    || leadsBack(version, scope));
+        .filter(version ->
+            version.equals(Metadata.annotations(scope.object()).get(EtcdRestore.VERSION))
+                || leadsBack(version, scope));
   }
 
   /** Whether the cluster has reached this version, and the spec or a Machine has a newer one. */

@@ -39,11 +39,10 @@ final class RestoreChecks {
     }
     return Restores.findRunning(scope.cluster(), scope.snapshot())
         .filter(running -> Restores.BY_AGE.compare(running, scope.object()) > 0)
-        .flatMap(
-            newer ->
-                problem(
-                    "Superseded",
-                    "The newer EtcdRestore " + Metadata.name(newer) + " has superseded this one"));
+        .flatMap(newer ->
+            problem(
+                "Superseded",
+                "The newer EtcdRestore " + Metadata.name(newer) + " has superseded this one"));
   }
 
   /** Why the restore must not begin. */

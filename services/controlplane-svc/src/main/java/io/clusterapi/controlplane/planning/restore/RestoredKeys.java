@@ -17,11 +17,10 @@ final class RestoredKeys {
     ArrayNode known = request.putArray("knownSigners");
     ObjectNode inUse = request.putObject("signersInUse");
     find(scope)
-        .forEach(
-            (suffix, key) -> {
-              key.known().forEach(known::add);
-              key.inUse().forEach(inUse.putArray(suffix)::add);
-            });
+        .forEach((suffix, key) -> {
+          key.known().forEach(known::add);
+          key.inUse().forEach(inUse.putArray(suffix)::add);
+        });
     EtcdRestoreSpec spec = scope.object().getSpec();
     return request
         .put("allowRetiredKeys", Boolean.TRUE.equals(spec.allowRetiredKeys))

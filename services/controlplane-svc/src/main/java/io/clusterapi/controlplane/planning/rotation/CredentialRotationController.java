@@ -252,9 +252,8 @@ public final class CredentialRotationController implements Controller<Credential
     scope
         .snapshot()
         .named(Secret.class, RotationKeys.secretName(scope.uid()))
-        .ifPresent(
-            keys ->
-                scope.effect(new Effect.Delete(keys, new Note(phase, "the rotation has ended"))));
+        .ifPresent(keys ->
+            scope.effect(new Effect.Delete(keys, new Note(phase, "the rotation has ended"))));
     scope.report(
         switch (phase) {
           case Completed ->

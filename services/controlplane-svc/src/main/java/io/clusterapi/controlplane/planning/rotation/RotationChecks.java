@@ -57,14 +57,11 @@ final class RotationChecks {
     return order
         .check(KnownCluster.findTarget(scope.snapshot()), scope.now())
         .or(() -> findMissingControlPlane(scope).map(missing -> order.await(missing, scope.now())))
-        .or(
-            () ->
-                findUninitialized(scope)
-                    .or(
-                        () ->
-                            order.findRepeat(
-                                RotationNames.read(scope.controlPlane()), "AlreadyRotated"))
-                    .map(Objection::refusal))
+        .or(() ->
+            findUninitialized(scope)
+                .or(() ->
+                    order.findRepeat(RotationNames.read(scope.controlPlane()), "AlreadyRotated"))
+                .map(Objection::refusal))
         .or(() -> findMissingReplacement(scope).map(missing -> order.await(missing, scope.now())))
         .or(() -> findObstacle(scope).or(() -> findUnbound(order, scope)).map(Objection::refusal));
   }
@@ -96,10 +93,8 @@ final class RotationChecks {
     return scope.replacements().values().stream()
         .filter(name -> scope.findSecret(name).isEmpty())
         .findFirst()
-        .flatMap(
-            name ->
-                problem(
-                    "ReplacementUnusable", "spec.replacements: Secret %s does not exist", name));
+        .flatMap(name ->
+            problem("ReplacementUnusable", "spec.replacements: Secret %s does not exist", name));
   }
 
   /** Release 0.4 let a rotation wait for ever, and for any Cluster of the name. */
@@ -123,11 +118,8 @@ final class RotationChecks {
     return scope.object().getSpec().targets.stream()
         .flatMap(target -> checkSecret(target, scope).stream())
         .findFirst()
-        .or(
-            () ->
-                scope.rotates(CertificatePurpose.CLUSTER_CA)
-                    ? checkClients(scope)
-                    : Optional.empty());
+        .or(() ->
+            scope.rotates(CertificatePurpose.CLUSTER_CA) ? checkClients(scope) : Optional.empty());
   }
 
   private static Optional<Progress> checkSecret(String target, RotationScope scope) {
@@ -179,10 +171,9 @@ final class RotationChecks {
     String kubeconfig = ClusterSecrets.kubeconfigName(scope.cluster().name());
     if (scope
         .findSecret(kubeconfig)
-        .filter(
-            secret ->
-                !ClusterSecrets.generated(secret)
-                    || !Metadata.isControlledBy(secret, scope.controlPlane()))
+        .filter(secret ->
+            !ClusterSecrets.generated(secret)
+                || !Metadata.isControlledBy(secret, scope.controlPlane()))
         .isPresent()) {
       return problem(
           "KubeconfigSupplied",
@@ -213,11 +204,10 @@ final class RotationChecks {
     PublishedFacts facts = PublishedFacts.of(Metadata.annotations(scope.controlPlane()));
     return Obstacles.of(facts, scope.snapshot(), scope.object(), scope.controlPlane())
         .findWait(Activity.Rotation)
-        .or(
-            () ->
-                Rotations.findRunning(scope.snapshot())
-                    .filter(running -> !Metadata.uid(running).equals(scope.uid()))
-                    .map(other -> "Waiting for CredentialRotation " + Metadata.name(other)));
+        .or(() ->
+            Rotations.findRunning(scope.snapshot())
+                .filter(running -> !Metadata.uid(running).equals(scope.uid()))
+                .map(other -> "Waiting for CredentialRotation " + Metadata.name(other)));
   }
 
   /** Empty once the control plane has all its Machines, and each serves. */
@@ -233,9 +223,8 @@ final class RotationChecks {
     int wanted = ControlPlaneSpecs.replicas(scope.controlPlane());
     return machines.size() == wanted
             && machines.stream()
-                .allMatch(
-                    machine ->
-                        !machine.deleting() && machine.healthy(ControlPlaneMachine.API_SERVER))
+                .allMatch(machine ->
+                    !machine.deleting() && machine.healthy(ControlPlaneMachine.API_SERVER))
         ? Optional.empty()
         : Optional.of(
             "Waiting until the control plane has exactly %d Machines with a ready API server"
@@ -246,10 +235,9 @@ final class RotationChecks {
   static Optional<String> findChangedSecret(RotationScope scope) {
     return new TreeMap<>(scope.memory().written())
         .entrySet().stream()
-            .filter(
-                written ->
-                    !Certificates.findTrustId(written.getKey(), scope.snapshot())
-                        .equals(Optional.of(written.getValue())))
+            .filter(written ->
+                !Certificates.findTrustId(written.getKey(), scope.snapshot())
+                    .equals(Optional.of(written.getValue())))
             .map(Map.Entry::getKey)
             .findFirst();
   }

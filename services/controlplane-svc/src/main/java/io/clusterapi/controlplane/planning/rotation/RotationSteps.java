@@ -55,18 +55,17 @@ final class RotationSteps {
     request.set("controlPlane", Requests.of(scope.cluster(), scope.controlPlane()));
     scope
         .run(Rotations.WRITE, request, "Writing the Secrets")
-        .ifPresent(
-            result -> {
-              Map<String, String> written = new TreeMap<>();
-              Requests.parse(result).forEachEntry((name, id) -> written.put(name, id.asText()));
-              scope.remember(
-                  scope
-                      .memory()
-                      .withWritten(written)
-                      .withSince(newStamp(scope))
-                      .withRestores(scope.controlPlaneMemory().restores().size()));
-              scope.goOnTo(Step.Clients);
-            });
+        .ifPresent(result -> {
+          Map<String, String> written = new TreeMap<>();
+          Requests.parse(result).forEachEntry((name, id) -> written.put(name, id.asText()));
+          scope.remember(
+              scope
+                  .memory()
+                  .withWritten(written)
+                  .withSince(newStamp(scope))
+                  .withRestores(scope.controlPlaneMemory().restores().size()));
+          scope.goOnTo(Step.Clients);
+        });
   }
 
   /** Our own kubeconfig and joining Nodes must trust a new API server before it starts. */

@@ -128,7 +128,8 @@ public final class EtcdSnapshotController implements Controller<EtcdSnapshot> {
               .request(StoreAction.TAKE, scope.status().id)
               .put("clusterUID", cluster.get().getMeta().getUid())
               .put(
-                  "version", newestVersion(members).orElse(controlPlanes.getFirst().getSpec().version));
+                  "version",
+                  newestVersion(members).orElse(controlPlanes.getFirst().getSpec().version));
       members.stream().map(ControlPlaneMachine::nodeName).forEach(request.putArray("nodes")::add);
       begin(
           transfer,

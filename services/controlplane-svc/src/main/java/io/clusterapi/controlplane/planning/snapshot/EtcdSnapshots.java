@@ -66,11 +66,10 @@ public final class EtcdSnapshots {
   static List<EtcdSnapshot> of(KnownCluster cluster, ClusterSnapshot snapshot) {
     return snapshot.all(EtcdSnapshot.class).stream()
         .filter(taken -> !Metadata.isDeleting(taken))
-        .filter(
-            taken ->
-                isVerified(taken)
-                    ? cluster.uid().equals(taken.getStatus().clusterUID)
-                    : taken.getSpec().storedID == null)
+        .filter(taken ->
+            isVerified(taken)
+                ? cluster.uid().equals(taken.getStatus().clusterUID)
+                : taken.getSpec().storedID == null)
         .sorted(NEWEST_FIRST)
         .toList();
   }
@@ -79,10 +78,9 @@ public final class EtcdSnapshots {
   public static Stream<EtcdRestore> unfinishedRestores(ClusterSnapshot snapshot) {
     return snapshot.all(EtcdRestore.class).stream()
         .filter(restore -> restore.getStatus() == null || restore.getStatus().finishedAt == null)
-        .filter(
-            restore ->
-                !Orders.reportsHold(restore.getStatus())
-                    || Restores.memory(restore, snapshot).phase() != RestoreMemory.Phase.Checking);
+        .filter(restore ->
+            !Orders.reportsHold(restore.getStatus())
+                || Restores.memory(restore, snapshot).phase() != RestoreMemory.Phase.Checking);
   }
 
   /** Whether a restore holds back this snapshot. Its own last one is taken during its checks. */

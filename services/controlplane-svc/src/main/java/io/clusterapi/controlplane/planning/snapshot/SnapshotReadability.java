@@ -48,9 +48,8 @@ final class SnapshotReadability {
     scope
         .findStore()
         .filter(_ -> scope.status().keyID != null)
-        .ifPresent(
-            store ->
-                scope.remember(SnapshotReading.NONE.withStore(version(store)).withAt(scope.now())));
+        .ifPresent(store ->
+            scope.remember(SnapshotReading.NONE.withStore(version(store)).withAt(scope.now())));
   }
 
   private static Optional<Progress> findObstacle(SnapshotScope scope) {

@@ -35,14 +35,13 @@ public final class SnapshotScheduleController implements Controller<EtcdSnapshot
     snapshot
         .sharedNamed(SnapshotStore.class, name)
         .map(store -> Progress.of(store.getStatus()))
-        .map(
-            store ->
-                store.isReady()
-                    ? Progress.ready(
-                        SnapshotReason.Scheduled.name(),
-                        "each selected KubeadmControlPlane reports the condition "
-                            + SnapshotHealth.CONDITION)
-                    : store)
+        .map(store ->
+            store.isReady()
+                ? Progress.ready(
+                    SnapshotReason.Scheduled.name(),
+                    "each selected KubeadmControlPlane reports the condition "
+                        + SnapshotHealth.CONDITION)
+                : store)
         .orElseGet(() -> EtcdSnapshots.storeMissing(name))
         .writeTo(schedule.getStatus(), schedule, snapshot.now());
     ResourcePlan.Builder<EtcdSnapshotSchedule> plan = ResourcePlan.of(schedule);

@@ -55,15 +55,13 @@ public final class SnapshotSchedules {
         .sharedAnswer(EtcdSnapshotSchedule.class, Set.of(snapshot.namespace()), Declared::of)
         .stream()
         .map(Declared::schedule)
-        .filter(
-            schedule ->
-                snapshot
-                    .view(ClusterDesired.class)
-                    .filter(
-                        cluster ->
-                            LabelSelectors.matches(
-                                schedule.getSpec().clusterSelector, cluster.getMeta().getLabels()))
-                    .isPresent())
+        .filter(schedule ->
+            snapshot
+                .view(ClusterDesired.class)
+                .filter(cluster ->
+                    LabelSelectors.matches(
+                        schedule.getSpec().clusterSelector, cluster.getMeta().getLabels()))
+                .isPresent())
         .toList();
   }
 
@@ -84,17 +82,14 @@ public final class SnapshotSchedules {
     for (SnapshotSeries series : SnapshotSeries.all(scope.cluster(), scope.snapshot())) {
       series
           .dueAt()
-          .ifPresent(
-              due ->
-                  createAt(
-                      due,
-                      series,
-                      "",
-                      Note.of(
-                          SnapshotReason.Scheduled,
-                          "EtcdSnapshotSchedule %s is due",
-                          series.name()),
-                      scope));
+          .ifPresent(due ->
+              createAt(
+                  due,
+                  series,
+                  "",
+                  Note.of(
+                      SnapshotReason.Scheduled, "EtcdSnapshotSchedule %s is due", series.name()),
+                  scope));
       for (EtcdSnapshot expired :
           SnapshotRetention.expired(series.snapshots(), series.schedule().getSpec().keep)) {
         expire(expired, series, scope);

@@ -91,14 +91,12 @@ public record ControlPlaneMachine(
   public static List<String> ofOthers(KubeadmControlPlane controlPlane, ClusterSnapshot snapshot) {
     return ControlPlaneIndexes.machines(snapshot).stream()
         .map(MachineDesired::getMeta)
-        .filter(
-            meta ->
-                meta.getOwners().stream()
-                    .anyMatch(
-                        owner ->
-                            owner.getController()
-                                && owner.getKind().equals(controlPlane.getKind())
-                                && !owner.getUid().equals(Metadata.uid(controlPlane))))
+        .filter(meta ->
+            meta.getOwners().stream()
+                .anyMatch(owner ->
+                    owner.getController()
+                        && owner.getKind().equals(controlPlane.getKind())
+                        && !owner.getUid().equals(Metadata.uid(controlPlane))))
         .map(Meta::getName)
         .sorted()
         .toList();
@@ -192,14 +190,12 @@ public record ControlPlaneMachine(
   /** Whether it has pre-terminate hooks other than ours. */
   public boolean heldByOthers() {
     return desired
-        .map(
-            machine ->
-                machine.getMeta().getAnnotations().keySet().stream()
-                    .anyMatch(
-                        key ->
-                            !key.equals(Labels.KCP_HOOK)
-                                && (key.equals(Labels.PRE_TERMINATE_HOOKS)
-                                    || key.startsWith(Labels.PRE_TERMINATE_HOOKS + "/"))))
+        .map(machine ->
+            machine.getMeta().getAnnotations().keySet().stream()
+                .anyMatch(key ->
+                    !key.equals(Labels.KCP_HOOK)
+                        && (key.equals(Labels.PRE_TERMINATE_HOOKS)
+                            || key.startsWith(Labels.PRE_TERMINATE_HOOKS + "/"))))
         .orElse(false);
   }
 
@@ -222,11 +218,10 @@ public record ControlPlaneMachine(
   }
 
   public Optional<ComponentHealth> component(String component) {
-    return node.flatMap(
-        known ->
-            known.getComponents().stream()
-                .filter(health -> health.getComponent().equals(component))
-                .findFirst());
+    return node.flatMap(known ->
+        known.getComponents().stream()
+            .filter(health -> health.getComponent().equals(component))
+            .findFirst());
   }
 
   public boolean hasTaint(String key, String effect) {

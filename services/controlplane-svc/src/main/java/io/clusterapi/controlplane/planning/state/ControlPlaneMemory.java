@@ -101,14 +101,13 @@ public record ControlPlaneMemory(
 
   /** Forgets what was known about the workload cluster, which goes back in time. */
   public ControlPlaneMemory restoredBy(String restore) {
-    return with(
-        next ->
-            next.restores(plus(restores, restore))
-                .etcd(null)
-                .strays(Map.of())
-                .configMapSynced(null)
-                .kubeProxySynced(null)
-                .coreDnsSynced(null));
+    return with(next ->
+        next.restores(plus(restores, restore))
+            .etcd(null)
+            .strays(Map.of())
+            .configMapSynced(null)
+            .kubeProxySynced(null)
+            .coreDnsSynced(null));
   }
 
   public ControlPlaneMemory askingToDelete(String uid) {
@@ -121,10 +120,9 @@ public record ControlPlaneMemory(
 
   /** Drops the entries of Machines that are gone. */
   public ControlPlaneMemory keepingMachines(Set<String> uids) {
-    return with(
-        next ->
-            next.deletionAsked(deletionAsked.stream().filter(uids::contains).toList())
-                .hookRemoved(hookRemoved.stream().filter(uids::contains).toList()));
+    return with(next ->
+        next.deletionAsked(deletionAsked.stream().filter(uids::contains).toList())
+            .hookRemoved(hookRemoved.stream().filter(uids::contains).toList()));
   }
 
   /**

@@ -26,17 +26,16 @@ public final class EtcdQuorum {
    */
   public static Optional<String> blocksAdding(EtcdObservation etcd, Set<String> healthy) {
     return blocksAnyChange(etcd)
-        .or(
-            () -> {
-              int members = etcd.members().size();
-              int healthyCount = countHealthy(etcd.members(), healthy);
-              if (members == 1) {
-                return healthyCount == 1
-                    ? Optional.empty()
-                    : Optional.of("the only etcd member is not healthy");
-              }
-              return checkQuorum(healthyCount, members + 1, "adding an etcd member");
-            });
+        .or(() -> {
+          int members = etcd.members().size();
+          int healthyCount = countHealthy(etcd.members(), healthy);
+          if (members == 1) {
+            return healthyCount == 1
+                ? Optional.empty()
+                : Optional.of("the only etcd member is not healthy");
+          }
+          return checkQuorum(healthyCount, members + 1, "adding an etcd member");
+        });
   }
 
   /** Whether etcd keeps its quorum if one more member joins and then fails. */
@@ -65,10 +64,8 @@ public final class EtcdQuorum {
         etcd.members().stream().filter(member -> !member.id().equals(leaving.id())).toList();
     String name = leaving.name().isEmpty() ? leaving.id() : leaving.name();
     return blocksAnyChange(etcd)
-        .or(
-            () ->
-                checkQuorum(
-                    countHealthy(rest, healthy), rest.size(), "removing etcd member " + name));
+        .or(() ->
+            checkQuorum(countHealthy(rest, healthy), rest.size(), "removing etcd member " + name));
   }
 
   private static Optional<String> blocksAnyChange(EtcdObservation etcd) {
@@ -78,11 +75,10 @@ public final class EtcdQuorum {
     return etcd.members().stream()
         .filter(Member::learner)
         .findFirst()
-        .map(
-            learner ->
-                "etcd member "
-                    + (learner.name().isEmpty() ? learner.id() : learner.name())
-                    + " is a learner, and must be promoted or removed first");
+        .map(learner ->
+            "etcd member "
+                + (learner.name().isEmpty() ? learner.id() : learner.name())
+                + " is a learner, and must be promoted or removed first");
   }
 
   private static Optional<String> checkQuorum(int healthyCount, int members, String change) {

@@ -57,12 +57,11 @@ public final class Rotations {
             .orElse(null);
     // A step that release 0.4 began ends as a restart, under the permit that it has.
     if (step == null || !step.equals(stepOf(controlPlane))) {
-      rotation.ifPresent(
-          found ->
-              Metadata.setAnnotation(
-                  controlPlane,
-                  RolloutAnnotations.ROTATION,
-                  ChildNames.suffix(10, found.getMetadata().getUid())));
+      rotation.ifPresent(found ->
+          Metadata.setAnnotation(
+              controlPlane,
+              RolloutAnnotations.ROTATION,
+              ChildNames.suffix(10, found.getMetadata().getUid())));
     }
     boolean atWork =
         RolloutGate.findRotation(controlPlane).isPresent()

@@ -146,59 +146,58 @@ class UpdateCoreDnsTest {
   }
 
   private void answer(HttpServerRequest request) {
-    request.bodyHandler(
-        body -> {
-          HttpServerResponse response =
-              request.response().putHeader("Content-Type", "application/json");
-          String path = request.path().replaceAll(".*/namespaces/kube-system/", "");
-          if (body.length() > 0) {
-            written.add(path + " " + body);
-          }
-          String found =
-              switch (path) {
-                case "deployments/coredns" -> there ? deployment() : "";
-                case "configmaps/coredns" ->
-                    """
-                    {"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"coredns",
-                     "namespace":"kube-system","resourceVersion":"7"},"data":{"Corefile":"%s"}}
-                    """
-                        .formatted(corefile);
-                case "configmaps/kubeadm-config" ->
-                    """
-                    {"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"kubeadm-config",
-                     "namespace":"kube-system"},"data":{"ClusterConfiguration":"dns: %s"}}
-                    """
-                        .formatted(dns);
-                default -> "";
-              };
-          if (found.isEmpty()) {
-            response.setStatusCode(404).end("{\"kind\":\"Status\",\"code\":404}");
-          } else {
-            response.end(found);
-          }
-        });
+    request.bodyHandler(body -> {
+      HttpServerResponse response =
+          request.response().putHeader("Content-Type", "application/json");
+      String path = request.path().replaceAll(".*/namespaces/kube-system/", "");
+      if (body.length() > 0) {
+        written.add(path + " " + body);
+      }
+      String found =
+          switch (path) {
+            case "deployments/coredns" -> there ? deployment() : "";
+            case "configmaps/coredns" ->
+                """
+                {"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"coredns",
+                 "namespace":"kube-system","resourceVersion":"7"},"data":{"Corefile":"%s"}}
+                """
+                    .formatted(corefile);
+            case "configmaps/kubeadm-config" ->
+                """
+                {"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"kubeadm-config",
+                 "namespace":"kube-system"},"data":{"ClusterConfiguration":"dns: %s"}}
+                """
+                    .formatted(dns);
+            default -> "";
+          };
+      if (found.isEmpty()) {
+        response.setStatusCode(404).end("{\"kind\":\"Status\",\"code\":404}");
+      } else {
+        response.end(found);
+      }
+    });
   }
 
   private String deployment() {
     return """
-        {"apiVersion":"apps/v1","kind":"Deployment",
-         "metadata":{"name":"coredns","namespace":"kube-system","labels":%s},
-         "spec":{"template":{"spec":{"containers":[{"name":"%s","image":"%s"}],
-          "volumes":[{"name":"config-volume","configMap":{"name":"coredns",
-           "items":[{"key":"%s","path":"Corefile"}]}}]}}}}
-        """
+    {"apiVersion":"apps/v1","kind":"Deployment",
+     "metadata":{"name":"coredns","namespace":"kube-system","labels":%s},
+     "spec":{"template":{"spec":{"containers":[{"name":"%s","image":"%s"}],
+      "volumes":[{"name":"config-volume","configMap":{"name":"coredns",
+       "items":[{"key":"%s","path":"Corefile"}]}}]}}}}
+    """
         .formatted(labels, container, image, mounted);
   }
 
   private static String kubeconfig(int port) {
     return """
-        apiVersion: v1
-        kind: Config
-        current-context: c1
-        contexts: [{name: c1, context: {cluster: c1, user: c1-admin}}]
-        clusters: [{name: c1, cluster: {server: "http://127.0.0.1:%d"}}]
-        users: [{name: c1-admin, user: {token: t}}]
-        """
+    apiVersion: v1
+    kind: Config
+    current-context: c1
+    contexts: [{name: c1, context: {cluster: c1, user: c1-admin}}]
+    clusters: [{name: c1, cluster: {server: "http://127.0.0.1:%d"}}]
+    users: [{name: c1-admin, user: {token: t}}]
+    """
         .formatted(port);
   }
 }

@@ -89,30 +89,29 @@ public class UpdateKubeProxyTest {
   }
 
   private void answer(HttpServerRequest request) {
-    request.bodyHandler(
-        body -> {
-          HttpServerResponse response =
-              request.response().putHeader("Content-Type", "application/json");
-          if (body.length() > 0) {
-            written.add(body.toString());
-          }
-          if (there && request.path().endsWith("/namespaces/kube-system/daemonsets/kube-proxy")) {
-            response.end(DAEMON_SET);
-          } else {
-            response.setStatusCode(404).end("{\"kind\":\"Status\",\"code\":404}");
-          }
-        });
+    request.bodyHandler(body -> {
+      HttpServerResponse response =
+          request.response().putHeader("Content-Type", "application/json");
+      if (body.length() > 0) {
+        written.add(body.toString());
+      }
+      if (there && request.path().endsWith("/namespaces/kube-system/daemonsets/kube-proxy")) {
+        response.end(DAEMON_SET);
+      } else {
+        response.setStatusCode(404).end("{\"kind\":\"Status\",\"code\":404}");
+      }
+    });
   }
 
   public static String kubeconfig(int port) {
     return """
-        apiVersion: v1
-        kind: Config
-        current-context: c1
-        contexts: [{name: c1, context: {cluster: c1, user: c1-admin}}]
-        clusters: [{name: c1, cluster: {server: "http://127.0.0.1:%d"}}]
-        users: [{name: c1-admin, user: {token: t}}]
-        """
+    apiVersion: v1
+    kind: Config
+    current-context: c1
+    contexts: [{name: c1, context: {cluster: c1, user: c1-admin}}]
+    clusters: [{name: c1, cluster: {server: "http://127.0.0.1:%d"}}]
+    users: [{name: c1-admin, user: {token: t}}]
+    """
         .formatted(port);
   }
 }

@@ -74,32 +74,31 @@ class UpdateKubeadmConfigTest {
 
   /** Of the permissions the first is there already. */
   private void answer(HttpServerRequest request) {
-    request.bodyHandler(
-        body -> {
-          HttpServerResponse response =
-              request.response().putHeader("Content-Type", "application/json");
-          if (body.length() > 0) {
-            written.add(body.toString());
-          }
-          if (!request.path().endsWith("/clusterrolebindings")) {
-            response.end(CONFIG_MAP);
-          } else if (written.size() == 1) {
-            response.setStatusCode(409).end("{\"kind\":\"Status\",\"code\":409}");
-          } else {
-            response.setStatusCode(201).end(body);
-          }
-        });
+    request.bodyHandler(body -> {
+      HttpServerResponse response =
+          request.response().putHeader("Content-Type", "application/json");
+      if (body.length() > 0) {
+        written.add(body.toString());
+      }
+      if (!request.path().endsWith("/clusterrolebindings")) {
+        response.end(CONFIG_MAP);
+      } else if (written.size() == 1) {
+        response.setStatusCode(409).end("{\"kind\":\"Status\",\"code\":409}");
+      } else {
+        response.setStatusCode(201).end(body);
+      }
+    });
   }
 
   private static String kubeconfig(int port) {
     return """
-        apiVersion: v1
-        kind: Config
-        current-context: c1
-        contexts: [{name: c1, context: {cluster: c1, user: c1-admin}}]
-        clusters: [{name: c1, cluster: {server: "http://127.0.0.1:%d"}}]
-        users: [{name: c1-admin, user: {token: t}}]
-        """
+    apiVersion: v1
+    kind: Config
+    current-context: c1
+    contexts: [{name: c1, context: {cluster: c1, user: c1-admin}}]
+    clusters: [{name: c1, cluster: {server: "http://127.0.0.1:%d"}}]
+    users: [{name: c1-admin, user: {token: t}}]
+    """
         .formatted(port);
   }
 }

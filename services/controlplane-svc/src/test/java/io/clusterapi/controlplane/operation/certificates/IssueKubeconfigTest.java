@@ -53,6 +53,7 @@ class IssueKubeconfigTest {
             new ClusterCertificates(
                 Map.of(CertificatePurpose.CLUSTER_CA, authority.credentials())));
     return ClusterSecrets.readValue(
-        (Secret) new IssueKubeconfig(null, keys, clock).generate(request, access).writes().getFirst());
+        (Secret)
+            new IssueKubeconfig(null, keys, clock).generate(request, access).writes().getFirst());
   }
 }

@@ -54,11 +54,10 @@ class EtcdChecksTest {
   @Test
   void onlyAChangeOrAFailureReachesThePlanner() {
     // On one event loop, the timers fire in this order, and none before the last is set.
-    vertx.runOnContext(
-        _ -> {
-          request("withdrawn").observe(CLUSTER, "withdrawn", Map.of());
-          List.of("same", "changed", "silent").forEach(this::request);
-        });
+    vertx.runOnContext(_ -> {
+      request("withdrawn").observe(CLUSTER, "withdrawn", Map.of());
+      List.of("same", "changed", "silent").forEach(this::request);
+    });
 
     await().untilAsserted(() -> assertThat(told).containsExactly("changed", "silent"));
     assertThat(asked).containsExactly("same", "changed", "silent");

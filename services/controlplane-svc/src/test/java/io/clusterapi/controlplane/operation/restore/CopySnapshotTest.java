@@ -87,11 +87,10 @@ class CopySnapshotTest {
     OperationResult result = copy(new Credentials("renewed", CA.key()));
 
     assertThat(result.writes())
-        .extracting(
-            secret ->
-                secret.getMetadata().getName()
-                    + " of "
-                    + secret.getMetadata().getOwnerReferences().getFirst().getUid())
+        .extracting(secret ->
+            secret.getMetadata().getName()
+                + " of "
+                + secret.getMetadata().getOwnerReferences().getFirst().getUid())
         .containsExactly("restore-r of r", "c1-sa of kcp");
     assertThat(ClusterSecrets.read((Secret) result.writes().get(1))).isEqualTo(SA);
     assertThat(Files.readAllBytes(copyFile())).hasSize(544).isNotEqualTo(new byte[544]);

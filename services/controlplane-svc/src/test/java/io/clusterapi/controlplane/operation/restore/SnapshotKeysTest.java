@@ -98,9 +98,7 @@ class SnapshotKeysTest {
     request.put("originalClusterUID", "original");
 
     assertThatThrownBy(
-            () ->
-                SucceedOriginal.succeed(
-                    new Request(request), own(NEW), archive, (_, _) -> false))
+            () -> SucceedOriginal.succeed(new Request(request), own(NEW), archive, (_, _) -> false))
         .hasMessageContaining("If you supplied that Secret");
   }
 

@@ -38,11 +38,10 @@ class KubeProxySyncTest {
   void coreDnsFollowsOnlyIfKubeadmInstalledIt(String skipped, boolean follows) {
     InitConfiguration init = new InitConfiguration();
     init.skipPhases = List.of(skipped);
-    cluster.change(
-        spec -> {
-          spec.kubeadmConfigSpec = new KubeadmConfigSpec();
-          spec.kubeadmConfigSpec.initConfiguration = init;
-        });
+    cluster.change(spec -> {
+      spec.kubeadmConfigSpec = new KubeadmConfigSpec();
+      spec.kubeadmConfigSpec.initConfiguration = init;
+    });
     play();
 
     cluster.change(spec -> spec.version = "v1.35.4");

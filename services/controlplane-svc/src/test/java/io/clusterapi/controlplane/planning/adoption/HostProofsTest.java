@@ -111,10 +111,9 @@ class HostProofsTest {
     ClusterName cluster = new ClusterName("team", "web");
     List<YoungerHost> hosts =
         younger.stream()
-            .map(
-                id ->
-                    new CloudSearch.Marked(
-                        cluster, id, id, id, new CloudSearch.Host("team", "new-" + id, id, "")))
+            .map(id ->
+                new CloudSearch.Marked(
+                    cluster, id, id, id, new CloudSearch.Host("team", "new-" + id, id, "")))
             .map(YoungerHost::of)
             .toList();
     return new HostProofs(nodes, Optional.of(members))

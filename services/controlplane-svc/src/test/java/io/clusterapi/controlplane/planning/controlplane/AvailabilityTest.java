@@ -155,11 +155,10 @@ class AvailabilityTest {
     FakeCluster cluster = running(3);
     cluster.stuck = true;
 
-    cluster.change(
-        spec -> {
-          spec.replicas = Integer.MAX_VALUE;
-          spec.version = "v1.35.4";
-        });
+    cluster.change(spec -> {
+      spec.replicas = Integer.MAX_VALUE;
+      spec.version = "v1.35.4";
+    });
     playAvailable(cluster, 1);
 
     assertThat(cluster.done).doesNotContain("DeleteMachine");
@@ -211,12 +210,8 @@ class AvailabilityTest {
             .setReady(status == ConditionStatus.UNKNOWN ? status : ConditionStatus.TRUE)
             .setComponents(
                 node.getComponents().stream()
-                    .map(
-                        pod ->
-                            ComponentHealth.newBuilder(pod)
-                                .setStatus(status)
-                                .setReason(reason)
-                                .build())
+                    .map(pod ->
+                        ComponentHealth.newBuilder(pod).setStatus(status).setReason(reason).build())
                     .toList())
             .build());
   }

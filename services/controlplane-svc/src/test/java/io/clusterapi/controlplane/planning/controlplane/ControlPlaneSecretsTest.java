@@ -39,11 +39,10 @@ class ControlPlaneSecretsTest {
     cluster.table.settle();
     assertThat(types(cluster)).doesNotContain(Certificates.GENERATE);
     assertThat(condition(cluster, "CertificatesAvailable"))
-        .satisfies(
-            found -> {
-              assertThat(found.getStatus()).isEqualTo("False");
-              assertThat(found.getMessage()).contains("c1-ca").contains("restore them");
-            });
+        .satisfies(found -> {
+          assertThat(found.getStatus()).isEqualTo("False");
+          assertThat(found.getMessage()).contains("c1-ca").contains("restore them");
+        });
     cluster.change(spec -> spec.replicas = 3);
     cluster.table.settle();
     assertThat(cluster.machines).hasSize(1);

@@ -53,14 +53,12 @@ class ControlPlaneStepsTest {
     assertThat(types(cluster)).containsExactly(Certificates.GENERATE);
     assertThat(cluster.table.commands).isEmpty();
     assertThat(condition(cluster, "CertificatesAvailable"))
-        .satisfies(
-            found -> {
-              assertThat(found.getStatus()).isEqualTo("False");
-              assertThat(found.getMessage())
-                  .isEqualTo("Generating c1-ca, c1-etcd, c1-proxy, c1-sa");
-              assertThat(found.getAdditionalProperties())
-                  .containsEntry("cause", Map.of("code", "GeneratingCertificates"));
-            });
+        .satisfies(found -> {
+          assertThat(found.getStatus()).isEqualTo("False");
+          assertThat(found.getMessage()).isEqualTo("Generating c1-ca, c1-etcd, c1-proxy, c1-sa");
+          assertThat(found.getAdditionalProperties())
+              .containsEntry("cause", Map.of("code", "GeneratingCertificates"));
+        });
     assertThat(condition(cluster, "Available").getMessage())
         .isEqualTo("Control plane not yet initialized");
     assertThat(condition(cluster, "ScalingUp").getMessage())
@@ -137,11 +135,10 @@ class ControlPlaneStepsTest {
     int before = cluster.table.commands.size();
     cluster.table.settle();
     assertThat(condition(cluster, "Deleting"))
-        .satisfies(
-            found -> {
-              assertThat(found.getReason()).isEqualTo("WaitingForWorkersDeletion");
-              assertThat(found.getMessage()).contains("Machine/w1", "(1999 more)");
-            });
+        .satisfies(found -> {
+          assertThat(found.getReason()).isEqualTo("WaitingForWorkersDeletion");
+          assertThat(found.getMessage()).contains("Machine/w1", "(1999 more)");
+        });
     assertThat(cluster.table.commands).hasSize(before);
   }
 
@@ -243,11 +240,10 @@ class ControlPlaneStepsTest {
   @Test
   void aVersionTakenBackWhileItWasWrittenIsWrittenBackBeforeAMachineJoins() {
     FakeCluster cluster = grown(1);
-    cluster.change(
-        spec -> {
-          spec.replicas = 3;
-          spec.version = "v1.35.4";
-        });
+    cluster.change(spec -> {
+      spec.replicas = 3;
+      spec.version = "v1.35.4";
+    });
     cluster.table.settle();
     run(cluster, EtcdMembers.OBSERVE);
     cluster.table.settle();
@@ -309,14 +305,13 @@ class ControlPlaneStepsTest {
   @Test
   void aSurgeOfZeroWrittenAsTextIsZero() {
     FakeCluster cluster = grown(3);
-    cluster.change(
-        spec -> {
-          spec.version = "v1.35.4";
-          spec.rollout = new KubeadmControlPlaneSpec.Rollout();
-          spec.rollout.strategy = new KubeadmControlPlaneSpec.RolloutStrategy();
-          spec.rollout.strategy.rollingUpdate = new KubeadmControlPlaneSpec.RollingUpdate();
-          spec.rollout.strategy.rollingUpdate.maxSurge = new IntOrString("0");
-        });
+    cluster.change(spec -> {
+      spec.version = "v1.35.4";
+      spec.rollout = new KubeadmControlPlaneSpec.Rollout();
+      spec.rollout.strategy = new KubeadmControlPlaneSpec.RolloutStrategy();
+      spec.rollout.strategy.rollingUpdate = new KubeadmControlPlaneSpec.RollingUpdate();
+      spec.rollout.strategy.rollingUpdate.maxSurge = new IntOrString("0");
+    });
     cluster.table.settle();
     run(cluster, EtcdMembers.OBSERVE);
     cluster.table.settle();
@@ -350,11 +345,10 @@ class ControlPlaneStepsTest {
   void aReplacementIsUpToDateThoughTheClockOfMachinesIsBehind() {
     FakeCluster cluster = grown(1);
     Instant after = cluster.table.now.plus(Duration.ofHours(1));
-    cluster.change(
-        spec -> {
-          spec.rollout = new KubeadmControlPlaneSpec.Rollout();
-          spec.rollout.after = after.toString();
-        });
+    cluster.change(spec -> {
+      spec.rollout = new KubeadmControlPlaneSpec.Rollout();
+      spec.rollout.after = after.toString();
+    });
     cluster.table.now = after;
     cluster.table.settle();
     run(cluster, EtcdMembers.OBSERVE);

@@ -150,12 +150,11 @@ class CertificatesExpiryTest {
 
   @Test
   void aDateInTheTemplateCausesOneRolloutAndLaterRenewalsStillCome() {
-    cluster.change(
-        spec -> {
-          spec.machineTemplate.metadata = new TemplateMetadata();
-          spec.machineTemplate.metadata.annotations =
-              Map.of(Labels.CERTIFICATES_EXPIRY, "2026-01-10T00:00:00Z");
-        });
+    cluster.change(spec -> {
+      spec.machineTemplate.metadata = new TemplateMetadata();
+      spec.machineTemplate.metadata.annotations =
+          Map.of(Labels.CERTIFICATES_EXPIRY, "2026-01-10T00:00:00Z");
+    });
     play();
     liveFor(20);
     assertThat(created()).isEqualTo(2);

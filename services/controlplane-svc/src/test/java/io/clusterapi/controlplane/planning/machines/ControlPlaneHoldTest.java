@@ -84,11 +84,10 @@ class ControlPlaneHoldTest extends HoldFixture {
     declare("v1.35.3", "cp");
     assertThat(report().state()).isEqualTo(State.Done);
     cluster.table.now = cluster.table.now.plusSeconds(60);
-    cluster.change(
-        spec -> {
-          spec.rollout = new KubeadmControlPlaneSpec.Rollout();
-          spec.rollout.after = cluster.table.now.toString();
-        });
+    cluster.change(spec -> {
+      spec.rollout = new KubeadmControlPlaneSpec.Rollout();
+      spec.rollout.after = cluster.table.now.toString();
+    });
     cluster.play();
     assertThat(cluster.machines).containsOnlyKeys(first);
 

@@ -59,13 +59,12 @@ class FailedRenewalTest extends HoldFixture {
 
   @Test
   void withoutSurgeTheProvidersAnswerIsTheEvidence() {
-    cluster.change(
-        spec ->
-            spec.rollout =
-                Mapper.value(
-                    Mapper.valueToTree(
-                        Map.of("strategy", Map.of("rollingUpdate", Map.of("maxSurge", 0)))),
-                    KubeadmControlPlaneSpec.Rollout.class));
+    cluster.change(spec ->
+        spec.rollout =
+            Mapper.value(
+                Mapper.valueToTree(
+                    Map.of("strategy", Map.of("rollingUpdate", Map.of("maxSurge", 0)))),
+                KubeadmControlPlaneSpec.Rollout.class));
     cluster.stalled.add(SuccessorCheck.AWAIT);
     pass(Duration.ofDays(360));
     cluster.table.retrying(successorCheck().intent(), "ami-1 is gone");

@@ -15,30 +15,28 @@ abstract class HoldFixture {
   final FakeCluster cluster = new FakeCluster(3);
 
   void declare(String version, String template) {
-    cluster.change(
-        spec -> {
-          spec.version = version;
-          spec.machineTemplate.spec.infrastructureRef.name = template;
-          spec.kubeadmConfigSpec = new KubeadmConfigSpec();
-          spec.kubeadmConfigSpec.preKubeadmCommands = List.of(template);
-        });
+    cluster.change(spec -> {
+      spec.version = version;
+      spec.machineTemplate.spec.infrastructureRef.name = template;
+      spec.kubeadmConfigSpec = new KubeadmConfigSpec();
+      spec.kubeadmConfigSpec.preKubeadmCommands = List.of(template);
+    });
     cluster.play();
   }
 
   List<String> running() {
     return cluster.machines.values().stream()
-        .map(
-            machine ->
-                "%s %s %s"
-                    .formatted(
-                        machine.asked.getVersion(),
-                        machine.asked.getInfrastructureTemplate().getName(),
-                        cluster
-                            .table
-                            .named(KubeadmConfig.class, machine.name())
-                            .orElseThrow()
-                            .getSpec()
-                            .preKubeadmCommands))
+        .map(machine ->
+            "%s %s %s"
+                .formatted(
+                    machine.asked.getVersion(),
+                    machine.asked.getInfrastructureTemplate().getName(),
+                    cluster
+                        .table
+                        .named(KubeadmConfig.class, machine.name())
+                        .orElseThrow()
+                        .getSpec()
+                        .preKubeadmCommands))
         .toList();
   }
 

@@ -87,11 +87,10 @@ class RunningSpecTest extends HoldFixture {
   @Test
   void aRestoreBootsNoEditThatOnlyAFirstMachineWouldTry() {
     declare("v1.36.0", "next");
-    cluster.change(
-        spec -> {
-          spec.kubeadmConfigSpec.initConfiguration = new InitConfiguration();
-          spec.kubeadmConfigSpec.initConfiguration.skipPhases = List.of("mistyped");
-        });
+    cluster.change(spec -> {
+      spec.kubeadmConfigSpec.initConfiguration = new InitConfiguration();
+      spec.kubeadmConfigSpec.initConfiguration.skipPhases = List.of("mistyped");
+    });
     cluster.play();
     cluster.stuck = true;
 

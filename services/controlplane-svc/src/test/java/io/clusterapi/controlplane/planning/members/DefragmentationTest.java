@@ -129,9 +129,9 @@ class DefragmentationTest {
         Mapper.json()
             .readValue(
                 """
-        {"clusterConfiguration": {"etcd": {"local": {"extraArgs":
-          [{"name": "quota-backend-bytes", "value": "8589934592"}]}}}}
-        """,
+                {"clusterConfiguration": {"etcd": {"local": {"extraArgs":
+                  [{"name": "quota-backend-bytes", "value": "8589934592"}]}}}}
+                """,
                 KubeadmConfigSpec.class);
     cluster = new FakeCluster(1);
     cluster.change(spec -> spec.kubeadmConfigSpec = config);
@@ -158,10 +158,10 @@ class DefragmentationTest {
         Mapper.json()
             .readValue(
                 """
-        {"metadata": {"name": "weekly", "namespace": "default"},
-         "spec": {"clusterSelector": {}, "storeName": "main", "every": "168h",
-                  "defragment": {"unusedPercent": 45}}}
-        """,
+                {"metadata": {"name": "weekly", "namespace": "default"},
+                 "spec": {"clusterSelector": {}, "storeName": "main", "every": "168h",
+                          "defragment": {"unusedPercent": 45}}}
+                """,
                 EtcdSnapshotSchedule.class));
     cluster.table.settle();
   }

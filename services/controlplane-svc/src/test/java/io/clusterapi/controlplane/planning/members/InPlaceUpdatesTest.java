@@ -54,14 +54,8 @@ class InPlaceUpdatesTest {
         .hasSize(3)
         .filteredOn(before::contains)
         .hasSize(kept)
-        .allMatch(
-            name ->
-                cluster
-                    .table
-                    .named(Secret.class, name)
-                    .orElseThrow()
-                    .getData()
-                    .equals(data.get(name)));
+        .allMatch(name ->
+            cluster.table.named(Secret.class, name).orElseThrow().getData().equals(data.get(name)));
     assertThat(cluster.done)
         .containsSubsequence(KubeadmConfigSync.UPDATE, "updated", EtcdMembers.OBSERVE, "updated");
     assertThat(cluster.done.indexOf(KubeadmConfigSync.UPDATE))
@@ -150,11 +144,10 @@ class InPlaceUpdatesTest {
   @Test
   void anExpiredPermissionReplacesNoMachine() {
     start(0);
-    answerWith(
-        () -> {
-          cluster.stalled.add(InPlaceUpdates.ASK + ":updater");
-          return new Verdict("the commands differ", false, cluster.table.now.toEpochMilli());
-        });
+    answerWith(() -> {
+      cluster.stalled.add(InPlaceUpdates.ASK + ":updater");
+      return new Verdict("the commands differ", false, cluster.table.now.toEpochMilli());
+    });
     edit("first");
     cluster.play();
 
@@ -181,11 +174,10 @@ class InPlaceUpdatesTest {
     start(surge);
     cluster.stalled.add(InPlaceUpdates.ASK + ":updater");
     edit("first");
-    cluster.change(
-        spec -> {
-          spec.rollout.before = new KubeadmControlPlaneSpec.RolloutBefore();
-          spec.rollout.before.certificatesExpiryDays = 30;
-        });
+    cluster.change(spec -> {
+      spec.rollout.before = new KubeadmControlPlaneSpec.RolloutBefore();
+      spec.rollout.before.certificatesExpiryDays = 30;
+    });
     String expiring = List.copyOf(cluster.machines.keySet()).get(index);
     cluster
         .machines
@@ -241,11 +233,10 @@ class InPlaceUpdatesTest {
 
   @Test
   void theFirstMachineIsAskedAboutAsIfItHadJoinedAndWithoutTheToken() {
-    cluster.change(
-        spec ->
-            spec.kubeadmConfigSpec =
-                Mapper.value(
-                    Manifests.value(
+    cluster.change(spec ->
+        spec.kubeadmConfigSpec =
+            Mapper.value(
+                Manifests.value(
 """
 initConfiguration: {nodeRegistration: {taints: []}, localAPIEndpoint: {bindPort: 443}}
 joinConfiguration:
@@ -253,8 +244,8 @@ joinConfiguration:
   controlPlane: {localAPIEndpoint: {bindPort: 443}}
   discovery: {tlsBootstrapToken: abcdef.0123456789abcdef}
 """,
-                        Limits.DEFAULT),
-                    KubeadmConfigSpec.class));
+                    Limits.DEFAULT),
+                KubeadmConfigSpec.class));
     ConfigsInQuestion specs =
         ConfigsInQuestion.of(
             MachineConfigs.initSpec(cluster.controlPlane()), cluster.controlPlane());
@@ -268,15 +259,14 @@ joinConfiguration:
   /** A join has no phases for add-ons. */
   @Test
   void addOnsThatInitSkippedAreNoDifferenceOfTheFirstMachine() {
-    cluster.change(
-        spec ->
-            spec.kubeadmConfigSpec =
-                Mapper.value(
-                    Manifests.value(
-                        "{initConfiguration: {skipPhases: [addon/kube-proxy, preflight, addon/coredns]},"
-                            + " joinConfiguration: {skipPhases: [preflight]}}",
-                        Limits.DEFAULT),
-                    KubeadmConfigSpec.class));
+    cluster.change(spec ->
+        spec.kubeadmConfigSpec =
+            Mapper.value(
+                Manifests.value(
+                    "{initConfiguration: {skipPhases: [addon/kube-proxy, preflight, addon/coredns]},"
+                        + " joinConfiguration: {skipPhases: [preflight]}}",
+                    Limits.DEFAULT),
+                KubeadmConfigSpec.class));
     ConfigsInQuestion specs =
         ConfigsInQuestion.of(
             MachineConfigs.initSpec(cluster.controlPlane()), cluster.controlPlane());
@@ -285,14 +275,12 @@ joinConfiguration:
   }
 
   private void start(int surge) {
-    cluster.change(
-        spec ->
-            spec.rollout =
-                Mapper.value(
-                    Manifests.value(
-                        "strategy: {rollingUpdate: {maxSurge: %d}}".formatted(surge),
-                        Limits.DEFAULT),
-                    KubeadmControlPlaneSpec.Rollout.class));
+    cluster.change(spec ->
+        spec.rollout =
+            Mapper.value(
+                Manifests.value(
+                    "strategy: {rollingUpdate: {maxSurge: %d}}".formatted(surge), Limits.DEFAULT),
+                KubeadmControlPlaneSpec.Rollout.class));
     cluster
         .table
         .view(ClusterDesired.class)
@@ -305,11 +293,10 @@ joinConfiguration:
   }
 
   private void edit(String command) {
-    cluster.change(
-        spec -> {
-          spec.kubeadmConfigSpec = new KubeadmConfigSpec();
-          spec.kubeadmConfigSpec.preKubeadmCommands = List.of(command);
-        });
+    cluster.change(spec -> {
+      spec.kubeadmConfigSpec = new KubeadmConfigSpec();
+      spec.kubeadmConfigSpec.preKubeadmCommands = List.of(command);
+    });
   }
 
   /** Plays machine-svc until the rollout ends. Returns the number of updates. */
@@ -341,11 +328,9 @@ joinConfiguration:
 
   private List<FakeCluster.FakeMachine> findOrdered() {
     return cluster.machines.values().stream()
-        .filter(
-            machine ->
-                InPlaceOrder.findOpen(
-                        Metadata.annotations(config(machine.name())), machine.annotations)
-                    .isPresent())
+        .filter(machine ->
+            InPlaceOrder.findOpen(Metadata.annotations(config(machine.name())), machine.annotations)
+                .isPresent())
         .toList();
   }
 

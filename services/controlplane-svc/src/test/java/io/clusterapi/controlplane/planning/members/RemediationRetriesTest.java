@@ -21,13 +21,12 @@ class RemediationRetriesTest {
   @Test
   void aReplacementThatFailsTooIsARetryWithinLimits() {
     FakeCluster cluster = new FakeCluster(1);
-    cluster.change(
-        spec -> {
-          spec.remediation = new KubeadmControlPlaneSpec.Remediation();
-          spec.remediation.maxRetry = 1;
-          spec.remediation.retryPeriodSeconds = 600;
-          spec.remediation.minHealthyPeriodSeconds = 7200;
-        });
+    cluster.change(spec -> {
+      spec.remediation = new KubeadmControlPlaneSpec.Remediation();
+      spec.remediation.maxRetry = 1;
+      spec.remediation.retryPeriodSeconds = 600;
+      spec.remediation.minHealthyPeriodSeconds = 7200;
+    });
     cluster.stuck = true;
     play(cluster);
     mark(cluster, 0);
@@ -126,11 +125,10 @@ class RemediationRetriesTest {
 
   /** Sets maxRetry to 0, and returns the Machine that has replaced the first one. */
   private static String replaceWithoutRetries(FakeCluster cluster) {
-    cluster.change(
-        spec -> {
-          spec.remediation = new KubeadmControlPlaneSpec.Remediation();
-          spec.remediation.maxRetry = 0;
-        });
+    cluster.change(spec -> {
+      spec.remediation = new KubeadmControlPlaneSpec.Remediation();
+      spec.remediation.maxRetry = 0;
+    });
     Set<String> before = Set.copyOf(cluster.machines.keySet());
     mark(cluster, 0);
     play(cluster);

@@ -231,14 +231,13 @@ class RemediationTest {
   @Test
   void aMachineIsReplacedWithoutAnObservationOfExternalEtcd() {
     FakeCluster cluster = new FakeCluster(3);
-    cluster.change(
-        spec ->
-            spec.kubeadmConfigSpec =
-                Mapper.value(
-                    Manifests.value(
-                        "clusterConfiguration: {etcd: {external: {endpoints: ['https://etcd.test'], caFile: /a, certFile: /b, keyFile: /c}}}",
-                        Limits.DEFAULT),
-                    KubeadmConfigSpec.class));
+    cluster.change(spec ->
+        spec.kubeadmConfigSpec =
+            Mapper.value(
+                Manifests.value(
+                    "clusterConfiguration: {etcd: {external: {endpoints: ['https://etcd.test'], caFile: /a, certFile: /b, keyFile: /c}}}",
+                    Limits.DEFAULT),
+                KubeadmConfigSpec.class));
     ClusterSecrets.Scope users =
         new ClusterSecrets.Scope(
             "default", "c1", Metadata.controllerReference(cluster.controlPlane()));

@@ -65,13 +65,12 @@ class RolloutWithoutSurgeTest {
 
   private void upgrade(int surge) {
     String rollout = "strategy: {rollingUpdate: {maxSurge: %d}}".formatted(surge);
-    cluster.change(
-        spec -> {
-          spec.version = "v1.36.0";
-          spec.rollout =
-              Mapper.value(
-                  Manifests.value(rollout, Limits.DEFAULT), KubeadmControlPlaneSpec.Rollout.class);
-        });
+    cluster.change(spec -> {
+      spec.version = "v1.36.0";
+      spec.rollout =
+          Mapper.value(
+              Manifests.value(rollout, Limits.DEFAULT), KubeadmControlPlaneSpec.Rollout.class);
+    });
     cluster.play();
   }
 

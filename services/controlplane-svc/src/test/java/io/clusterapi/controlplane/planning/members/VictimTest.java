@@ -21,15 +21,14 @@ class VictimTest {
     List<String> old = List.copyOf(cluster.machines.keySet());
     cluster.corrupt.add(old.get(index));
 
-    cluster.change(
-        spec -> {
-          spec.version = "v1.35.4";
-          spec.rollout =
-              Mapper.value(
-                  Mapper.valueToTree(
-                      Map.of("strategy", Map.of("rollingUpdate", Map.of("maxSurge", 0)))),
-                  KubeadmControlPlaneSpec.Rollout.class);
-        });
+    cluster.change(spec -> {
+      spec.version = "v1.35.4";
+      spec.rollout =
+          Mapper.value(
+              Mapper.valueToTree(
+                  Map.of("strategy", Map.of("rollingUpdate", Map.of("maxSurge", 0)))),
+              KubeadmControlPlaneSpec.Rollout.class);
+    });
     cluster.play();
 
     assertThat(cluster.done)

@@ -50,19 +50,18 @@ abstract class RestoreFixture {
   }
 
   void runOn(String version, String tag) {
-    cluster.change(
-        spec -> {
-          spec.version = version;
-          spec.kubeadmConfigSpec =
-              Mapper.value(
-                  Mapper.valueToTree(
-                      Map.of(
-                          "clusterConfiguration",
-                          tag == null
-                              ? Map.of()
-                              : Map.of("etcd", Map.of("local", Map.of("imageTag", tag))))),
-                  KubeadmConfigSpec.class);
-        });
+    cluster.change(spec -> {
+      spec.version = version;
+      spec.kubeadmConfigSpec =
+          Mapper.value(
+              Mapper.valueToTree(
+                  Map.of(
+                      "clusterConfiguration",
+                      tag == null
+                          ? Map.of()
+                          : Map.of("etcd", Map.of("local", Map.of("imageTag", tag))))),
+              KubeadmConfigSpec.class);
+    });
     cluster.play();
     old = Set.copyOf(cluster.machines.keySet());
   }

@@ -287,11 +287,10 @@ class RestoreTest extends RestoreFixture {
 
   @Test
   void theLastSnapshotIsVerifiedBeforeAnyMachineGoes() {
-    addStore(
-        intent -> {
-          assertThat(cluster.machines).containsOnlyKeys(old);
-          cluster.table.succeed(intent, "{\"takenAt\":\"" + cluster.table.now + "\"}", List.of());
-        });
+    addStore(intent -> {
+      assertThat(cluster.machines).containsOnlyKeys(old);
+      cluster.table.succeed(intent, "{\"takenAt\":\"" + cluster.table.now + "\"}", List.of());
+    });
     run("r");
 
     assertRestored("r", 1);

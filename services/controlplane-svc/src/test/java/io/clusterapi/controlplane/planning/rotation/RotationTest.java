@@ -279,7 +279,8 @@ class RotationTest {
     young.table.create(newRotation("r"));
     young.play();
 
-    assertThat(Progress.of(young.table.all(CredentialRotation.class).getFirst().getStatus()).reason())
+    assertThat(
+            Progress.of(young.table.all(CredentialRotation.class).getFirst().getStatus()).reason())
         .isEqualTo("ClusterNotReady");
   }
 
@@ -370,11 +371,10 @@ class RotationTest {
       }
       List<List<Credentials>> trusted =
           parties.stream().map(party -> listTrusted(purpose, party)).toList();
-      trusted.forEach(
-          signer ->
-              assertThat(trusted)
-                  .as("%s", purpose)
-                  .allMatch(other -> other.contains(signer.getFirst())));
+      trusted.forEach(signer ->
+          assertThat(trusted)
+              .as("%s", purpose)
+              .allMatch(other -> other.contains(signer.getFirst())));
     }
   }
 
@@ -395,18 +395,15 @@ class RotationTest {
     assertThat(table.objects().keySet()).noneMatch(id -> id.startsWith("Secret/rotation-"));
     assertThat(Metadata.annotations(cluster.controlPlane()))
         .doesNotContainKey(CredentialRotation.STEP);
-    known.forEach(
-        (purpose, all) ->
-            all.stream()
-                .skip(generation)
-                .limit(1)
-                .forEach(
-                    dropped ->
-                        assertThat(cluster.machines.keySet())
-                            .noneMatch(
-                                name ->
-                                    listTrusted(purpose, ClusterSecrets.readValue(secret(name)))
-                                        .contains(dropped))));
+    known.forEach((purpose, all) ->
+        all.stream()
+            .skip(generation)
+            .limit(1)
+            .forEach(dropped ->
+                assertThat(cluster.machines.keySet())
+                    .noneMatch(name ->
+                        listTrusted(purpose, ClusterSecrets.readValue(secret(name)))
+                            .contains(dropped))));
   }
 
   private void showWorker(String name, long second) {

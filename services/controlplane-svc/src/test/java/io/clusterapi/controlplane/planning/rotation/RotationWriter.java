@@ -60,9 +60,8 @@ final class RotationWriter {
     Map<String, Secret> stored = new HashMap<>();
     write
         .inputs()
-        .forEach(
-            name ->
-                table.sharedNamed(Secret.class, name).ifPresent(found -> stored.put(name, found)));
+        .forEach(name ->
+            table.sharedNamed(Secret.class, name).ifPresent(found -> stored.put(name, found)));
     RotationWrite.Result result = write.run(stored, this::generate, table.now);
     table.succeed(intent, Mapper.valueToTree(result.trustIds()).toString(), result.secrets());
   }

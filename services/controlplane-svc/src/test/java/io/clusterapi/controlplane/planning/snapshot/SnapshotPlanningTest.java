@@ -72,14 +72,13 @@ class SnapshotPlanningTest {
     assertThat(isCountedBy("s")).isTrue();
     assertThat(isCountedBy("s2")).isFalse();
 
-    cluster.change(
-        spec ->
-            spec.kubeadmConfigSpec =
-                Mapper.value(
-                    Manifests.value(
-                        "clusterConfiguration: {etcd: {external: {endpoints: ['https://etcd']}}}",
-                        Limits.DEFAULT),
-                    KubeadmConfigSpec.class));
+    cluster.change(spec ->
+        spec.kubeadmConfigSpec =
+            Mapper.value(
+                Manifests.value(
+                    "clusterConfiguration: {etcd: {external: {endpoints: ['https://etcd']}}}",
+                    Limits.DEFAULT),
+                KubeadmConfigSpec.class));
     table.settle();
     assertThat(isCountedBy("s")).isFalse();
   }
@@ -216,7 +215,8 @@ class SnapshotPlanningTest {
     byHand("mine", ", deletionPolicy: Delete");
     create(EtcdRestore.class, "r", "clusterName: c1, snapshotName: mine");
     table.delete("EtcdSnapshot/mine");
-    ResourcePlan<EtcdSnapshot> plan = new EtcdSnapshotController().plan(snapshots().getFirst(), table);
+    ResourcePlan<EtcdSnapshot> plan =
+        new EtcdSnapshotController().plan(snapshots().getFirst(), table);
     assertThat(plan.effects()).isEmpty();
     assertThat(plan.next().getFinalizers()).isNotEmpty();
     assertThat(Progress.of(plan.next().getStatus()).isReady()).isTrue();

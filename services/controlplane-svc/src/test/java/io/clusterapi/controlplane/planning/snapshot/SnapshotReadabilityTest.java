@@ -23,7 +23,8 @@ class SnapshotReadabilityTest {
   private static final Progress USABLE = Progress.ready("StoreUsable", "");
   private static final String VERIFIED =
       """
-      {"id": "one", "clusterUID": "u", "takenAt": "2026-01-01T00:00:00Z"%s}""";
+      {"id": "one", "clusterUID": "u", "takenAt": "2026-01-01T00:00:00Z"%s}\
+      """;
 
   private final TestCluster cluster = new TestCluster(new ControlPlaneService(), "default", "c1");
   private final SnapshotStore store =

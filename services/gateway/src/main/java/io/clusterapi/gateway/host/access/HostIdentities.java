@@ -65,21 +65,19 @@ public final class HostIdentities implements HostUsers {
     review.put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenReview");
     review.putObject("spec").put("token", token);
     return api.review(TOKEN_REVIEWS, review)
-        .map(
-            answer -> {
-              Optional<User> user = readUser(answer.path("status"));
-              tokens.put(hash, user);
-              return user;
-            })
-        .recover(
-            failure -> {
-              LOG.warnf("a TokenReview in the host cluster failed: %s", failure.getMessage());
-              return Future.failedFuture(
-                  ApiFailure.unavailable(
-                      RETRY_AFTER_SECONDS,
-                      "cannot authenticate the token: the TokenReview in the host cluster"
-                          + " failed; try again shortly"));
-            });
+        .map(answer -> {
+          Optional<User> user = readUser(answer.path("status"));
+          tokens.put(hash, user);
+          return user;
+        })
+        .recover(failure -> {
+          LOG.warnf("a TokenReview in the host cluster failed: %s", failure.getMessage());
+          return Future.failedFuture(
+              ApiFailure.unavailable(
+                  RETRY_AFTER_SECONDS,
+                  "cannot authenticate the token: the TokenReview in the host cluster"
+                      + " failed; try again shortly"));
+        });
   }
 
   /** The user of a TokenReview's status, if the token is valid. */

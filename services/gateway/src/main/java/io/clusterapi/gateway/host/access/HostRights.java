@@ -67,25 +67,22 @@ public final class HostRights implements HostAuthorizer {
     review.put("apiVersion", "authorization.k8s.io/v1").put("kind", "SubjectAccessReview");
     review.set("spec", spec);
     return api.review(REVIEWS, review)
-        .map(
-            answer -> {
-              Decision decision = readDecision(answer.path("status"));
-              if (question.length() <= MAX_CACHED_QUESTION_LENGTH) {
-                answers.put(question, decision);
-              }
-              return decision;
-            })
-        .recover(
-            failure -> {
-              LOG.warnf(
-                  "a SubjectAccessReview in the host cluster failed: %s", failure.getMessage());
-              return Future.failedFuture(
-                  ApiFailure.unavailable(
-                      RETRY_AFTER_SECONDS,
-                      ("cannot authorize \"%s\": the SubjectAccessReview in the host"
-                              + " cluster failed; try again shortly")
-                          .formatted(user.name())));
-            });
+        .map(answer -> {
+          Decision decision = readDecision(answer.path("status"));
+          if (question.length() <= MAX_CACHED_QUESTION_LENGTH) {
+            answers.put(question, decision);
+          }
+          return decision;
+        })
+        .recover(failure -> {
+          LOG.warnf("a SubjectAccessReview in the host cluster failed: %s", failure.getMessage());
+          return Future.failedFuture(
+              ApiFailure.unavailable(
+                  RETRY_AFTER_SECONDS,
+                  ("cannot authorize \"%s\": the SubjectAccessReview in the host"
+                          + " cluster failed; try again shortly")
+                      .formatted(user.name())));
+        });
   }
 
   private static Decision readDecision(JsonNode status) {
@@ -104,11 +101,10 @@ public final class HostRights implements HostAuthorizer {
     if (!user.extra().isEmpty()) {
       ObjectNode extra = spec.putObject("extra");
       user.extra()
-          .forEach(
-              (key, values) -> {
-                ArrayNode array = extra.putArray(key);
-                values.forEach(array::add);
-              });
+          .forEach((key, values) -> {
+            ArrayNode array = extra.putArray(key);
+            values.forEach(array::add);
+          });
     }
     return spec;
   }

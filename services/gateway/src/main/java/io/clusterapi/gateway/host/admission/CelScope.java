@@ -120,10 +120,8 @@ final class CelScope {
     private final Map<String, Object> results = new HashMap<>();
 
     LazyVariables(JsonNode variables) {
-      variables.forEach(
-          variable ->
-              unevaluated.put(
-                  variable.path("name").asText(), variable.path("expression").asText()));
+      variables.forEach(variable ->
+          unevaluated.put(variable.path("name").asText(), variable.path("expression").asText()));
     }
 
     @Override

@@ -124,13 +124,11 @@ public final class HostAdmission implements WriteReview {
             ? Quotas.limiting(quotaObjects, change.call())
             : List.of();
     return toRequest(change)
-        .compose(
-            request ->
-                policies
-                    .validate(
-                        Policies.match(policyObjects, bindings, request.target()).toList(), request)
-                    .compose(
-                        _ -> webhooks.validate(Webhooks.of(validating).toList(), request)))
+        .compose(request ->
+            policies
+                .validate(
+                    Policies.match(policyObjects, bindings, request.target()).toList(), request)
+                .compose(_ -> webhooks.validate(Webhooks.of(validating).toList(), request)))
         .compose(_ -> quotas.charge(limiting, change));
   }
 
@@ -147,11 +145,10 @@ public final class HostAdmission implements WriteReview {
     return namespaces
         .read(namespace)
         .map(object -> object.at("/metadata/labels"))
-        .recover(
-            failure ->
-                failure instanceof ApiFailure status && status.code() == 404
-                    ? Future.succeededFuture(MissingNode.getInstance())
-                    : Future.failedFuture(failure))
+        .recover(failure ->
+            failure instanceof ApiFailure status && status.code() == 404
+                ? Future.succeededFuture(MissingNode.getInstance())
+                : Future.failedFuture(failure))
         .map(labels -> new AdmissionRequest(change, labels));
   }
 }

@@ -55,10 +55,8 @@ final class Matching {
     return namespace
         && target
             .objectLabels()
-            .map(
-                both ->
-                    both.stream()
-                        .anyMatch(labels -> selects(criteria.path("objectSelector"), labels)))
+            .map(both ->
+                both.stream().anyMatch(labels -> selects(criteria.path("objectSelector"), labels)))
             .orElse(true);
   }
 
@@ -81,10 +79,9 @@ final class Matching {
       return Optional.empty();
     }
     return rules.stream()
-        .flatMap(
-            rule ->
-                target.kind().servedVersions().stream()
-                    .filter(version -> lists(rule.path("apiVersions"), version)))
+        .flatMap(rule ->
+            target.kind().servedVersions().stream()
+                .filter(version -> lists(rule.path("apiVersions"), version)))
         .findFirst();
   }
 

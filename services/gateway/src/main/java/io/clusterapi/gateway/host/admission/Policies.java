@@ -48,19 +48,15 @@ final class Policies {
   static Stream<Match> match(
       AdmissionObjects policies, AdmissionObjects bindings, Matching.Target target) {
     return bindings.all().stream()
-        .flatMap(
-            binding ->
-                policies
-                    .find(binding.at("/spec/policyName").asText())
-                    .filter(
-                        _ ->
-                            Matching.matchResources(binding.at("/spec/matchResources"), target)
-                                .isPresent())
-                    .flatMap(
-                        policy ->
-                            Matching.matchResources(policy.at("/spec/matchConstraints"), target)
-                                .map(version -> new Match(policy, binding, version)))
-                    .stream());
+        .flatMap(binding ->
+            policies
+                .find(binding.at("/spec/policyName").asText())
+                .filter(_ ->
+                    Matching.matchResources(binding.at("/spec/matchResources"), target).isPresent())
+                .flatMap(policy ->
+                    Matching.matchResources(policy.at("/spec/matchConstraints"), target)
+                        .map(version -> new Match(policy, binding, version)))
+                .stream());
   }
 
   /** Fails with the first denial. */
@@ -81,25 +77,22 @@ final class Policies {
             request.call().namespace());
     Future<JsonNode> namespace = readNamespace(match, request);
     return Future.all(found, namespace)
-        .compose(
-            _ ->
-                cel.run(
-                    request,
-                    sent,
-                    scope -> evaluate(match.spec(), scope, found.result(), namespace.result())))
-        .transform(
-            result -> {
-              if (result.succeeded()) {
-                result.result().forEach(violation -> enforce(match, violation, request));
-              } else if (!Webhooks.ignoresFailures(match.spec())) {
-                throw deny(
-                    match,
-                    new Violation(
-                        "failed to configure binding: " + result.cause().getMessage(), ""),
-                    request);
-              }
-              return Future.succeededFuture();
-            });
+        .compose(_ ->
+            cel.run(
+                request,
+                sent,
+                scope -> evaluate(match.spec(), scope, found.result(), namespace.result())))
+        .transform(result -> {
+          if (result.succeeded()) {
+            result.result().forEach(violation -> enforce(match, violation, request));
+          } else if (!Webhooks.ignoresFailures(match.spec())) {
+            throw deny(
+                match,
+                new Violation("failed to configure binding: " + result.cause().getMessage(), ""),
+                request);
+          }
+          return Future.succeededFuture();
+        });
   }
 
   /** Reads the namespace only for a policy that uses it. */

@@ -35,13 +35,11 @@ final class PolicyParams {
     }
     return locate(paramKind, paramRef, namespace)
         .compose(path -> read(path, paramRef.path("selector")))
-        .compose(
-            found ->
-                found.isEmpty()
-                        && !paramRef.path("parameterNotFoundAction").asText().equals("Allow")
-                    ? Future.failedFuture(
-                        "no params found for policy binding with `Deny` parameterNotFoundAction")
-                    : Future.succeededFuture(found));
+        .compose(found ->
+            found.isEmpty() && !paramRef.path("parameterNotFoundAction").asText().equals("Allow")
+                ? Future.failedFuture(
+                    "no params found for policy binding with `Deny` parameterNotFoundAction")
+                : Future.succeededFuture(found));
   }
 
   private Future<ApiPath> locate(JsonNode paramKind, JsonNode paramRef, String requestNamespace) {
@@ -49,40 +47,38 @@ final class PolicyParams {
     String kind = paramKind.path("kind").asText();
     int slash = apiVersion.indexOf('/');
     return api.get((slash < 0 ? "/api/" : "/apis/") + apiVersion)
-        .compose(
-            discovery -> {
-              Optional<JsonNode> resource =
-                  discovery
-                      .body()
-                      .path("resources")
-                      .valueStream()
-                      .filter(
-                          entry ->
-                              entry.path("kind").asText().equals(kind)
-                                  && !entry.path("name").asText().contains("/"))
-                      .findFirst();
-              if (resource.isEmpty()) {
-                return Future.failedFuture(
-                    "the host cluster does not serve the paramKind %s in %s"
-                        .formatted(kind, apiVersion));
-              }
-              boolean namespaced = resource.get().path("namespaced").asBoolean();
-              String named = paramRef.path("namespace").asText("");
-              String namespace = named.isEmpty() && namespaced ? requestNamespace : named;
-              if (namespaced == namespace.isEmpty()) {
-                return Future.failedFuture(
-                    "paramRef.namespace must %sbe set for the paramKind %s"
-                        .formatted(namespaced ? "" : "not ", kind));
-              }
-              return Future.succeededFuture(
-                  new ApiPath(
-                      apiVersion.substring(0, Math.max(slash, 0)),
-                      apiVersion.substring(slash + 1),
-                      namespaced ? Optional.of(namespace) : Optional.empty(),
-                      resource.get().path("name").asText(),
-                      paramRef.path("name").asText(""),
-                      ""));
-            });
+        .compose(discovery -> {
+          Optional<JsonNode> resource =
+              discovery
+                  .body()
+                  .path("resources")
+                  .valueStream()
+                  .filter(entry ->
+                      entry.path("kind").asText().equals(kind)
+                          && !entry.path("name").asText().contains("/"))
+                  .findFirst();
+          if (resource.isEmpty()) {
+            return Future.failedFuture(
+                "the host cluster does not serve the paramKind %s in %s"
+                    .formatted(kind, apiVersion));
+          }
+          boolean namespaced = resource.get().path("namespaced").asBoolean();
+          String named = paramRef.path("namespace").asText("");
+          String namespace = named.isEmpty() && namespaced ? requestNamespace : named;
+          if (namespaced == namespace.isEmpty()) {
+            return Future.failedFuture(
+                "paramRef.namespace must %sbe set for the paramKind %s"
+                    .formatted(namespaced ? "" : "not ", kind));
+          }
+          return Future.succeededFuture(
+              new ApiPath(
+                  apiVersion.substring(0, Math.max(slash, 0)),
+                  apiVersion.substring(slash + 1),
+                  namespaced ? Optional.of(namespace) : Optional.empty(),
+                  resource.get().path("name").asText(),
+                  paramRef.path("name").asText(""),
+                  ""));
+        });
   }
 
   private Future<List<JsonNode>> read(ApiPath path, JsonNode selector) {
@@ -91,27 +87,26 @@ final class PolicyParams {
             ? Map.of("limit", Integer.toString(MAX_PARAMS), "labelSelector", format(selector))
             : Map.of();
     return api.get(ApiPaths.format(path, query))
-        .compose(
-            answer -> {
-              if (answer.code() == 404) {
-                return Future.succeededFuture(List.of());
-              }
-              if (!answer.ok()) {
-                return Future.failedFuture(
-                    answer.message()
-                        + (answer.code() == 403
-                            ? "; allow the gateway's ServiceAccount to get and list the params"
-                            : ""));
-              }
-              if (!answer.body().at("/metadata/continue").asText().isEmpty()) {
-                return Future.failedFuture(
-                    "paramRef.selector selects more than %d objects".formatted(MAX_PARAMS));
-              }
-              return Future.succeededFuture(
-                  path.collection()
-                      ? answer.body().path("items").valueStream().toList()
-                      : List.<JsonNode>of(answer.body()));
-            });
+        .compose(answer -> {
+          if (answer.code() == 404) {
+            return Future.succeededFuture(List.of());
+          }
+          if (!answer.ok()) {
+            return Future.failedFuture(
+                answer.message()
+                    + (answer.code() == 403
+                        ? "; allow the gateway's ServiceAccount to get and list the params"
+                        : ""));
+          }
+          if (!answer.body().at("/metadata/continue").asText().isEmpty()) {
+            return Future.failedFuture(
+                "paramRef.selector selects more than %d objects".formatted(MAX_PARAMS));
+          }
+          return Future.succeededFuture(
+              path.collection()
+                  ? answer.body().path("items").valueStream().toList()
+                  : List.<JsonNode>of(answer.body()));
+        });
   }
 
   /** A label selector in the notation of query parameters. */

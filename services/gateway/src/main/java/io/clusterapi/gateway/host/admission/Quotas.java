@@ -43,10 +43,9 @@ final class Quotas {
   /** The names of the quotas that limit the kind of a write in its namespace. */
   static List<String> limiting(AdmissionObjects quotas, ApiCall write) {
     return quotas.all().stream()
-        .filter(
-            quota ->
-                quota.at("/metadata/namespace").asText().equals(write.namespace())
-                    && quota.at("/spec/hard").has(key(write)))
+        .filter(quota ->
+            quota.at("/metadata/namespace").asText().equals(write.namespace())
+                && quota.at("/spec/hard").has(key(write)))
         .map(quota -> quota.at("/metadata/name").asText())
         .toList();
   }
@@ -61,65 +60,58 @@ final class Quotas {
       for (String quota : quotas) {
         result =
             result.compose(
-                _ ->
-                    charges.runFuture(path(quota, change), () -> charge(quota, change, ATTEMPTS)));
+                _ -> charges.runFuture(path(quota, change), () -> charge(quota, change, ATTEMPTS)));
       }
     }
-    return result.recover(
-        failure ->
-            Future.failedFuture(
-                failure instanceof ApiFailure
-                    ? failure
-                    : ApiFailure.unavailable(
-                        2,
-                        "cannot update the quota in the host cluster: " + failure.getMessage())));
+    return result.recover(failure ->
+        Future.failedFuture(
+            failure instanceof ApiFailure
+                ? failure
+                : ApiFailure.unavailable(
+                    2, "cannot update the quota in the host cluster: " + failure.getMessage())));
   }
 
   private Future<Void> charge(String quota, Change change, int attempts) {
     return readCharged(quota, change)
-        .compose(
-            charged ->
-                charged.isEmpty()
-                    ? Future.succeededFuture()
-                    : api.send("PUT", path(quota, change) + "/status", charged.get())
-                        .compose(
-                            answer -> {
-                              if (answer.code() == 409 && attempts > 1) {
-                                return charge(quota, change, attempts - 1);
-                              }
-                              return answer.ok()
-                                  ? Future.succeededFuture()
-                                  : Future.failedFuture(answer.message());
-                            }));
+        .compose(charged ->
+            charged.isEmpty()
+                ? Future.succeededFuture()
+                : api.send("PUT", path(quota, change) + "/status", charged.get())
+                    .compose(answer -> {
+                      if (answer.code() == 409 && attempts > 1) {
+                        return charge(quota, change, attempts - 1);
+                      }
+                      return answer.ok()
+                          ? Future.succeededFuture()
+                          : Future.failedFuture(answer.message());
+                    }));
   }
 
   /** Reads a quota and raises its usage by one; empty if the quota is not in force. */
   private Future<Optional<ObjectNode>> readCharged(String name, Change change) {
     String key = key(change.call());
     return api.get(path(name, change))
-        .compose(
-            answer -> {
-              if (!answer.ok() && answer.code() != 404) {
-                return Future.failedFuture(answer.message());
-              }
-              JsonNode hard = answer.body().at("/status/hard").path(key);
-              JsonNode used = answer.body().at("/status/used").path(key);
-              if (hard.isMissingNode()) {
-                return Future.succeededFuture(Optional.empty());
-              }
-              if (used.isMissingNode()) {
-                throw change.forbid(
-                    "status unknown for quota: %s, resources: %s".formatted(name, key));
-              }
-              BigDecimal next = parse(used).add(BigDecimal.ONE);
-              if (next.compareTo(parse(hard)) > 0) {
-                throw change.forbid(
-                    "exceeded quota: %s, requested: %s=1, used: %s=%s, limited: %s=%s"
-                        .formatted(name, key, key, used.asText(), key, hard.asText()));
-              }
-              answer.body().withObject("/status/used").put(key, next.toPlainString());
-              return Future.succeededFuture(Optional.of(answer.body()));
-            });
+        .compose(answer -> {
+          if (!answer.ok() && answer.code() != 404) {
+            return Future.failedFuture(answer.message());
+          }
+          JsonNode hard = answer.body().at("/status/hard").path(key);
+          JsonNode used = answer.body().at("/status/used").path(key);
+          if (hard.isMissingNode()) {
+            return Future.succeededFuture(Optional.empty());
+          }
+          if (used.isMissingNode()) {
+            throw change.forbid("status unknown for quota: %s, resources: %s".formatted(name, key));
+          }
+          BigDecimal next = parse(used).add(BigDecimal.ONE);
+          if (next.compareTo(parse(hard)) > 0) {
+            throw change.forbid(
+                "exceeded quota: %s, requested: %s=1, used: %s=%s, limited: %s=%s"
+                    .formatted(name, key, key, used.asText(), key, hard.asText()));
+          }
+          answer.body().withObject("/status/used").put(key, next.toPlainString());
+          return Future.succeededFuture(Optional.of(answer.body()));
+        });
   }
 
   private static BigDecimal parse(JsonNode quantity) {

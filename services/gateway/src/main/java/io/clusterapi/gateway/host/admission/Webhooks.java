@@ -46,27 +46,22 @@ final class Webhooks {
     for (int i = 0; i < webhooks.size(); i++) {
       int index = i;
       result =
-          result.compose(
-              current ->
-                  invoke(webhooks.get(index), current, true)
-                      .map(
-                          mutated -> {
-                            mutated.ifPresent(
-                                after -> lastSeen.put(index, after.change().object()));
-                            return mutated.orElse(current);
-                          }));
+          result.compose(current ->
+              invoke(webhooks.get(index), current, true)
+                  .map(mutated -> {
+                    mutated.ifPresent(after -> lastSeen.put(index, after.change().object()));
+                    return mutated.orElse(current);
+                  }));
     }
     for (int i = 0; i < webhooks.size(); i++) {
       int index = i;
       if (webhooks.get(index).path("reinvocationPolicy").asText().equals("IfNeeded")) {
         result =
-            result.compose(
-                current ->
-                    lastSeen.get(index) == null
-                            || lastSeen.get(index).equals(current.change().object())
-                        ? Future.succeededFuture(current)
-                        : invoke(webhooks.get(index), current, true)
-                            .map(mutated -> mutated.orElse(current)));
+            result.compose(current ->
+                lastSeen.get(index) == null || lastSeen.get(index).equals(current.change().object())
+                    ? Future.succeededFuture(current)
+                    : invoke(webhooks.get(index), current, true)
+                        .map(mutated -> mutated.orElse(current)));
       }
     }
     return result;
@@ -93,11 +88,10 @@ final class Webhooks {
     }
     ObjectNode sent = request.toJson(version.get());
     return checkConditions(webhook, request, sent)
-        .compose(
-            matches ->
-                matches
-                    ? call(webhook, request, sent, mutating).map(Optional::of)
-                    : Future.succeededFuture(Optional.empty()));
+        .compose(matches ->
+            matches
+                ? call(webhook, request, sent, mutating).map(Optional::of)
+                : Future.succeededFuture(Optional.empty()));
   }
 
   private Future<Boolean> checkConditions(
@@ -106,16 +100,15 @@ final class Webhooks {
       return Future.succeededFuture(true);
     }
     return cel.run(request, sent, scope -> scope.matchesAll(webhook.path("matchConditions")))
-        .recover(
-            failure ->
-                ignoresFailures(webhook)
-                    ? Future.succeededFuture(false)
-                    : Future.failedFuture(
-                        request
-                            .change()
-                            .forbid(
-                                "matchConditions of webhook \"%s\": %s"
-                                    .formatted(name(webhook), failure.getMessage()))));
+        .recover(failure ->
+            ignoresFailures(webhook)
+                ? Future.succeededFuture(false)
+                : Future.failedFuture(
+                    request
+                        .change()
+                        .forbid(
+                            "matchConditions of webhook \"%s\": %s"
+                                .formatted(name(webhook), failure.getMessage()))));
   }
 
   private Future<AdmissionRequest> call(
@@ -128,20 +121,18 @@ final class Webhooks {
     return client
         .call(webhook, sent)
         .compose(response -> checkPatchType(response, mutating))
-        .transform(
-            result -> {
-              if (result.succeeded()) {
-                return Future.succeededFuture(
-                    applyResponse(webhook, request, sent, result.result()));
-              }
-              String problem =
-                  "failed calling webhook \"%s\": %s"
-                      .formatted(name(webhook), PlainWords.of(result.cause()));
-              LOG.warn(problem);
-              return ignoresFailures(webhook)
-                  ? Future.succeededFuture(request)
-                  : Future.failedFuture(internalError(problem));
-            });
+        .transform(result -> {
+          if (result.succeeded()) {
+            return Future.succeededFuture(applyResponse(webhook, request, sent, result.result()));
+          }
+          String problem =
+              "failed calling webhook \"%s\": %s"
+                  .formatted(name(webhook), PlainWords.of(result.cause()));
+          LOG.warn(problem);
+          return ignoresFailures(webhook)
+              ? Future.succeededFuture(request)
+              : Future.failedFuture(internalError(problem));
+        });
   }
 
   private static Future<JsonNode> checkPatchType(JsonNode response, boolean mutating) {

@@ -147,11 +147,10 @@ public final class HostApi {
     return Future.fromCompletionStage(
             shared.whenComplete((_, _) -> reviews.remove(review, shared)),
             vertx.getOrCreateContext())
-        .compose(
-            answer ->
-                answer.ok()
-                    ? Future.succeededFuture(answer.body())
-                    : Future.failedFuture(answer.message()));
+        .compose(answer ->
+            answer.ok()
+                ? Future.succeededFuture(answer.body())
+                : Future.failedFuture(answer.message()));
   }
 
   /** Starts a watch. It tries again after every failure, until {@link #stop}. */

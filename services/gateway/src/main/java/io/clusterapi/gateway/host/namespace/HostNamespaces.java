@@ -67,15 +67,14 @@ public final class HostNamespaces implements NamespaceSource {
     this.copyWatch =
         Optional.of(KnownNamespaces.KIND)
             .filter(owners::present)
-            .map(
-                kind ->
-                    new OwnerWatch(
-                        vertx,
-                        forwarding,
-                        kind,
-                        Content.METADATA,
-                        KnownNamespaces.SELF,
-                        new CopyListener()));
+            .map(kind ->
+                new OwnerWatch(
+                    vertx,
+                    forwarding,
+                    kind,
+                    Content.METADATA,
+                    KnownNamespaces.SELF,
+                    new CopyListener()));
   }
 
   /** Sets the code that runs when a namespace appears, begins to go, or is gone. */
@@ -121,24 +120,23 @@ public final class HostNamespaces implements NamespaceSource {
    */
   public Future<ObjectNode> read(String namespace) {
     return api.get(ApiPaths.format(ApiPaths.of(KnownNamespaces.KIND, "", namespace)))
-        .transform(
-            result -> {
-              Answer answer = result.result();
-              if (answer != null && answer.ok()) {
-                return Future.succeededFuture(answer.body());
-              }
-              return Future.failedFuture(
-                  answer != null && answer.code() < 500
-                      ? ApiFailure.of(
-                          404,
-                          "NotFound",
-                          "namespaces \"%s\" not found: create it in the host cluster"
-                              .formatted(namespace))
-                      : ApiFailure.unavailable(
-                          2,
-                          "cannot read namespace %s in the host cluster; try again shortly"
-                              .formatted(namespace)));
-            });
+        .transform(result -> {
+          Answer answer = result.result();
+          if (answer != null && answer.ok()) {
+            return Future.succeededFuture(answer.body());
+          }
+          return Future.failedFuture(
+              answer != null && answer.code() < 500
+                  ? ApiFailure.of(
+                      404,
+                      "NotFound",
+                      "namespaces \"%s\" not found: create it in the host cluster"
+                          .formatted(namespace))
+                  : ApiFailure.unavailable(
+                      2,
+                      "cannot read namespace %s in the host cluster; try again shortly"
+                          .formatted(namespace)));
+        });
   }
 
   @Override
@@ -158,11 +156,10 @@ public final class HostNamespaces implements NamespaceSource {
   @Override
   public Optional<ObjectNode> labels(String namespace) {
     return Optional.ofNullable(originals.get(namespace))
-        .map(
-            metadata ->
-                metadata.path("labels") instanceof ObjectNode labels
-                    ? labels.deepCopy()
-                    : Mapper.json().createObjectNode())
+        .map(metadata ->
+            metadata.path("labels") instanceof ObjectNode labels
+                ? labels.deepCopy()
+                : Mapper.json().createObjectNode())
         .map(labels -> labels.put(NAME_LABEL, namespace));
   }
 
@@ -194,18 +191,16 @@ public final class HostNamespaces implements NamespaceSource {
       return;
     }
     planUpdate(namespace)
-        .ifPresent(
-            call -> {
-              updating.add(namespace);
-              forwarding
-                  .send(call)
-                  .compose(_ -> vertx.timer(RETRY_MILLIS))
-                  .onComplete(
-                      _ -> {
-                        updating.remove(namespace);
-                        updateCopy(namespace);
-                      });
-            });
+        .ifPresent(call -> {
+          updating.add(namespace);
+          forwarding
+              .send(call)
+              .compose(_ -> vertx.timer(RETRY_MILLIS))
+              .onComplete(_ -> {
+                updating.remove(namespace);
+                updateCopy(namespace);
+              });
+        });
   }
 
   /**
@@ -225,12 +220,11 @@ public final class HostNamespaces implements NamespaceSource {
     ObjectNode patch = Mapper.json().createObjectNode();
     labels(namespace)
         .filter(wanted -> !wanted.equals(copy.path("labels")))
-        .ifPresent(
-            wanted -> {
-              ObjectNode labels = patch.withObject("/metadata/labels");
-              copy.path("labels").fieldNames().forEachRemaining(labels::putNull);
-              labels.setAll(wanted);
-            });
+        .ifPresent(wanted -> {
+          ObjectNode labels = patch.withObject("/metadata/labels");
+          copy.path("labels").fieldNames().forEachRemaining(labels::putNull);
+          labels.setAll(wanted);
+        });
     for (Owner owner : uses.getOrDefault(namespace, Set.of())) {
       if (!copy.path("annotations").has(annotation(owner))) {
         patch.withObject("/metadata/annotations").put(annotation(owner), "true");
@@ -287,13 +281,12 @@ public final class HostNamespaces implements NamespaceSource {
         .send(
             ApiCall.of("DELETE", kind, ApiPaths.of(kind, "", namespace), KnownNamespaces.SELF)
                 .withParameter("preconditions.uid", copy.path("uid").asText()))
-        .onSuccess(
-            answer -> {
-              if (answer.code() >= 500) {
-                vertx.setTimer(
-                    RETRY_MILLIS, _ -> deleteCopy(namespace, exists(namespace) ? null : copy));
-              }
-            });
+        .onSuccess(answer -> {
+          if (answer.code() >= 500) {
+            vertx.setTimer(
+                RETRY_MILLIS, _ -> deleteCopy(namespace, exists(namespace) ? null : copy));
+          }
+        });
   }
 
   private final class CopyListener implements CollectionListener {

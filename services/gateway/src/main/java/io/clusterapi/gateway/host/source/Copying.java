@@ -83,27 +83,21 @@ final class Copying {
 
   private Future<Void> publish(Source source, Optional<Kubeconfig> kubeconfig) {
     return read(source, service)
-        .compose(
-            original ->
-                write(source, copyOf(source, original, true), host, false)
-                    .recover(
-                        failure ->
-                            failure instanceof Refused && kubeconfig.isPresent()
-                                ? condition
-                                    .show(
-                                        kubeconfig.get(),
-                                        TextRedaction.redact(failure.getMessage()))
-                                    .transform(_ -> Future.failedFuture(failure))
-                                : Future.failedFuture(failure)));
+        .compose(original ->
+            write(source, copyOf(source, original, true), host, false)
+                .recover(failure ->
+                    failure instanceof Refused && kubeconfig.isPresent()
+                        ? condition
+                            .show(kubeconfig.get(), TextRedaction.redact(failure.getMessage()))
+                            .transform(_ -> Future.failedFuture(failure))
+                        : Future.failedFuture(failure)));
   }
 
   /** Deletes a published Secret. If that fails, the host's garbage collector deletes it. */
   void withdraw(Source source, State published) {
     delete(source, published, host)
-        .onFailure(
-            failure ->
-                LOG.infof(
-                    "cannot delete %s in the host cluster: %s", source, failure.getMessage()));
+        .onFailure(failure ->
+            LOG.infof("cannot delete %s in the host cluster: %s", source, failure.getMessage()));
   }
 
   private static Future<ObjectNode> read(Source source, Side side) {
@@ -115,53 +109,50 @@ final class Copying {
     Supplier<Future<Void>> create =
         () -> side.send("POST", source.collection(), copy).compose(Copying::check);
     return side.send("GET", source.path(), null)
-        .compose(
-            found -> {
-              if (!found.ok()) {
-                return found.code() == 404 ? create.get() : check(found);
-              }
-              State existing = State.of(found.body());
-              if (existing.copyOf().equals(State.of(copy).copyOf())) {
-                // Another gateway was faster.
-                return Future.succeededFuture();
-              }
-              if (replace) {
-                // The users of the old object get the new one, so they must not hold the old.
-                return sendDeletion(source, optionsFor(existing).put("gracePeriodSeconds", 0), side)
-                    .compose(_ -> create.get());
-              }
-              if (existing.isOriginal()) {
-                // Somebody has just created this object, and it is not the gateway's to change.
-                return Future.succeededFuture();
-              }
-              copy.withObject("/metadata").put("resourceVersion", existing.version());
-              return side.send("PUT", source.path(), copy).compose(Copying::check);
-            });
+        .compose(found -> {
+          if (!found.ok()) {
+            return found.code() == 404 ? create.get() : check(found);
+          }
+          State existing = State.of(found.body());
+          if (existing.copyOf().equals(State.of(copy).copyOf())) {
+            // Another gateway was faster.
+            return Future.succeededFuture();
+          }
+          if (replace) {
+            // The users of the old object get the new one, so they must not hold the old.
+            return sendDeletion(source, optionsFor(existing).put("gracePeriodSeconds", 0), side)
+                .compose(_ -> create.get());
+          }
+          if (existing.isOriginal()) {
+            // Somebody has just created this object, and it is not the gateway's to change.
+            return Future.succeededFuture();
+          }
+          copy.withObject("/metadata").put("resourceVersion", existing.version());
+          return side.send("PUT", source.path(), copy).compose(Copying::check);
+        });
   }
 
   /** Asks the host first: its watch may not have delivered an original that was just imported. */
   private Future<Void> forgetIfGone(Source source) {
     return host.send("GET", source.path(), null)
-        .compose(
-            found ->
-                found.code() == 404 || (found.ok() && !State.of(found.body()).isOriginal())
-                    ? forget(source)
-                    : check(found));
+        .compose(found ->
+            found.code() == 404 || (found.ok() && !State.of(found.body()).isOriginal())
+                ? forget(source)
+                : check(found));
   }
 
   private Future<Void> forget(Source source) {
     return service
         .send("GET", source.path(), null)
-        .compose(
-            found -> {
-              if (!found.ok()) {
-                return found.code() == 404 ? Future.succeededFuture() : check(found);
-              }
-              State existing = State.of(found.body());
-              return existing.isOriginal()
-                  ? Future.succeededFuture()
-                  : delete(source, existing, service);
-            });
+        .compose(found -> {
+          if (!found.ok()) {
+            return found.code() == 404 ? Future.succeededFuture() : check(found);
+          }
+          State existing = State.of(found.body());
+          return existing.isOriginal()
+              ? Future.succeededFuture()
+              : delete(source, existing, service);
+        });
   }
 
   /** Deletes an object by its UID, so that a new object of the same name stays. */

@@ -125,10 +125,9 @@ public final class HostSources {
     Context caller = vertx.getOrCreateContext();
     Promise<Void> done = Promise.promise();
     api.context()
-        .runOnContext(
-            _ ->
-                importCertificates(namespace, cluster)
-                    .onComplete(result -> caller.runOnContext(_ -> done.handle(result))));
+        .runOnContext(_ ->
+            importCertificates(namespace, cluster)
+                .onComplete(result -> caller.runOnContext(_ -> done.handle(result))));
     return done.future();
   }
 
@@ -150,24 +149,23 @@ public final class HostSources {
           replaceReferences(reservation, Set.of());
         });
     return api.listMetadata(ApiPaths.format(ApiPaths.of(Source.SECRET, namespace, "")))
-        .compose(
-            list -> {
-              if (!list.ok()) {
-                return Future.failedFuture(list.message());
-              }
-              List<Future<Void>> imports = new ArrayList<>();
-              for (JsonNode item : list.body().path("items")) {
-                Source source = Source.of(Source.SECRET, item);
-                if (wanted.contains(source) && State.of(item).isOriginal()) {
-                  // The first try may lose against a watch or another gateway.
-                  imports.add(
-                      copying
-                          .importFromHost(source, false)
-                          .recover(_ -> copying.importFromHost(source, false)));
-                }
-              }
-              return Future.all(imports).mapEmpty();
-            });
+        .compose(list -> {
+          if (!list.ok()) {
+            return Future.failedFuture(list.message());
+          }
+          List<Future<Void>> imports = new ArrayList<>();
+          for (JsonNode item : list.body().path("items")) {
+            Source source = Source.of(Source.SECRET, item);
+            if (wanted.contains(source) && State.of(item).isOriginal()) {
+              // The first try may lose against a watch or another gateway.
+              imports.add(
+                  copying
+                      .importFromHost(source, false)
+                      .recover(_ -> copying.importFromHost(source, false)));
+            }
+          }
+          return Future.all(imports).mapEmpty();
+        });
   }
 
   private void replaceReferences(String referrer, Set<Source> sources) {
@@ -198,9 +196,8 @@ public final class HostSources {
           copying
               .runStep(state.basis())
               .onFailure(failure -> logFailure(source, state, failure))
-              .onComplete(
-                  step ->
-                      advance(source, step.succeeded() ? Event.STEP_SUCCEEDED : Event.STEP_FAILED));
+              .onComplete(step ->
+                  advance(source, step.succeeded() ? Event.STEP_SUCCEEDED : Event.STEP_FAILED));
       case AWAITING_WATCH, BACKING_OFF ->
           vertx.setTimer(
               state.pause().toMillis(),

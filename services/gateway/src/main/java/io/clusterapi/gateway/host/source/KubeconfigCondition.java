@@ -69,22 +69,19 @@ final class KubeconfigCondition {
             "status");
     return forwarding
         .send(ApiCall.of("GET", CLUSTER, status, HostSources.SELF))
-        .compose(
-            read ->
-                read.ok()
-                    ? planPatch(read.body(), type(kubeconfig), message)
-                        .map(
-                            patch ->
-                                forwarding.send(
-                                    ApiCall.of("PATCH", CLUSTER, status, HostSources.SELF)
-                                        .withBody(ApiCall.MERGE_PATCH, patch)))
-                        .orElseGet(() -> Future.succeededFuture(read))
-                    : Future.succeededFuture(read))
-        .compose(
-            answer ->
-                answer.ok() || answer.code() == 404
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(answer.message()));
+        .compose(read ->
+            read.ok()
+                ? planPatch(read.body(), type(kubeconfig), message)
+                    .map(patch ->
+                        forwarding.send(
+                            ApiCall.of("PATCH", CLUSTER, status, HostSources.SELF)
+                                .withBody(ApiCall.MERGE_PATCH, patch)))
+                    .orElseGet(() -> Future.succeededFuture(read))
+                : Future.succeededFuture(read))
+        .compose(answer ->
+            answer.ok() || answer.code() == 404
+                ? Future.succeededFuture()
+                : Future.failedFuture(answer.message()));
   }
 
   private static Optional<ObjectNode> planPatch(JsonNode cluster, String type, String message) {

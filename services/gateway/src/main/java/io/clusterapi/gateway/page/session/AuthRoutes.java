@@ -34,18 +34,16 @@ final class AuthRoutes {
       Function<HttpServerRequest, Future<Answer>> handler) {
     router
         .route(method, path)
-        .handler(
-            context -> {
-              HttpServerRequest request = context.request();
-              Future.succeededFuture()
-                  .compose(
-                      _ -> {
-                        SameOrigin.check(request);
-                        return handler.apply(request);
-                      })
-                  .onSuccess(answer -> send(request, answer))
-                  .onFailure(failure -> Failures.answer(request, failure));
-            });
+        .handler(context -> {
+          HttpServerRequest request = context.request();
+          Future.succeededFuture()
+              .compose(_ -> {
+                SameOrigin.check(request);
+                return handler.apply(request);
+              })
+              .onSuccess(answer -> send(request, answer))
+              .onFailure(failure -> Failures.answer(request, failure));
+        });
   }
 
   static Future<JsonNode> readJson(HttpServerRequest request) {

@@ -23,12 +23,11 @@ record CodeFlow(IssuerGrants grants, IssuerSignIn signIn) {
     Secret flow = Secret.random();
     return grants
         .authorize(signIn.client(), flow, callback, "login".equals(request.getParam("prompt")))
-        .andThen(
-            address -> {
-              if (address.succeeded()) {
-                COOKIE.set(request, flow, LIFE);
-              }
-            });
+        .andThen(address -> {
+          if (address.succeeded()) {
+            COOKIE.set(request, flow, LIFE);
+          }
+        });
   }
 
   /** Redeems the code that the browser brings. */

@@ -58,15 +58,13 @@ record CommandLineLogin(
   public Future<User> findUser(String token) {
     return store
         .find(new Secret(token))
-        .map(
-            found ->
-                found
-                    .orElseThrow(
-                        () ->
-                            IssuerSignIn.reject(
-                                "your session has expired, or was ended by you, an administrator or"
-                                    + " the identity provider; run clusterctl login"))
-                    .user());
+        .map(found ->
+            found
+                .orElseThrow(() ->
+                    IssuerSignIn.reject(
+                        "your session has expired, or was ended by you, an administrator or"
+                            + " the identity provider; run clusterctl login"))
+                .user());
   }
 
   /** The CA is public. A client trusts it only after it has checked the fingerprint. */
@@ -74,15 +72,13 @@ record CommandLineLogin(
     ObjectNode answer = newObject().put("url", settings.urlFor(request));
     return vertx
         .executeBlocking(settings.commandLine()::readAuthority, false)
-        .map(
-            authority -> {
-              authority.ifPresent(
-                  ca ->
-                      answer
-                          .put("certificateAuthority", Pem.encode(ca))
-                          .put("fingerprint", Fingerprint.of(ca).toString()));
-              return new Answer(200, answer);
-            });
+        .map(authority -> {
+          authority.ifPresent(ca ->
+              answer
+                  .put("certificateAuthority", Pem.encode(ca))
+                  .put("fingerprint", Fingerprint.of(ca).toString()));
+          return new Answer(200, answer);
+        });
   }
 
   /** With a port, it starts the authorization code flow. Without, it starts the device flow. */
@@ -97,16 +93,15 @@ record CommandLineLogin(
     return grants
         .authorizeDevice(signIn.client(), flow)
         .map(device -> new Answer(200, describeDevice(answer, device)))
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    failure instanceof Denied denied
-                        ? ApiFailure.of(
-                            409,
-                            "Conflict",
-                            "the identity provider does not allow the device flow for the client %s (%s)"
-                                .formatted(signIn.client().id(), denied.code()))
-                        : failure));
+        .recover(failure ->
+            Future.failedFuture(
+                failure instanceof Denied denied
+                    ? ApiFailure.of(
+                        409,
+                        "Conflict",
+                        "the identity provider does not allow the device flow for the client %s (%s)"
+                            .formatted(signIn.client().id(), denied.code()))
+                    : failure));
   }
 
   private static ObjectNode describeDevice(
@@ -132,16 +127,15 @@ record CommandLineLogin(
     }
     Future<Tokens> tokens =
         grants.redeemDeviceCode(signIn.client(), flow, require(body, "deviceCode"));
-    return tokens.transform(
-        done ->
-            done.cause() instanceof Denied denied && PENDING.contains(denied.code())
-                ? Future.succeededFuture(
-                    new Answer(
-                        202,
-                        newObject()
-                            .put("pending", true)
-                            .put("slowDown", denied.code().equals("slow_down"))))
-                : signIn.accept(tokens, Optional.empty()).compose(this::startSession));
+    return tokens.transform(done ->
+        done.cause() instanceof Denied denied && PENDING.contains(denied.code())
+            ? Future.succeededFuture(
+                new Answer(
+                    202,
+                    newObject()
+                        .put("pending", true)
+                        .put("slowDown", denied.code().equals("slow_down"))))
+            : signIn.accept(tokens, Optional.empty()).compose(this::startSession));
   }
 
   private Future<Answer> startSession(Identity identity) {
@@ -151,29 +145,24 @@ record CommandLineLogin(
         identity.renewal().isPresent() ? settings.commandLine().life() : settings.sessionLife();
     return namespaces
         .find(user)
-        .compose(
-            visible ->
-                store
-                    .start(token, user, "", identity.renewal(), life)
-                    .map(
-                        session -> {
-                          AuthRoutes.audit(accessLog, user, "create", "sessions", 201);
-                          return new Answer(
-                              201,
-                              AuthRoutes.describe(session, visible).put("token", token.text()));
-                        }));
+        .compose(visible ->
+            store
+                .start(token, user, "", identity.renewal(), life)
+                .map(session -> {
+                  AuthRoutes.audit(accessLog, user, "create", "sessions", 201);
+                  return new Answer(
+                      201, AuthRoutes.describe(session, visible).put("token", token.text()));
+                }));
   }
 
   private Future<Answer> end(JsonNode body) {
     return store
         .end(new Secret(require(body, "token")))
-        .map(
-            ended -> {
-              ended.ifPresent(
-                  session ->
-                      AuthRoutes.audit(accessLog, session.user(), "delete", "sessions", 200));
-              return new Answer(200, newObject().put("ended", ended.isPresent()));
-            });
+        .map(ended -> {
+          ended.ifPresent(
+              session -> AuthRoutes.audit(accessLog, session.user(), "delete", "sessions", 200));
+          return new Answer(200, newObject().put("ended", ended.isPresent()));
+        });
   }
 
   /** A code only ever goes to the user's own computer. */

@@ -112,21 +112,20 @@ final class IssuerGrants {
    */
   Future<String> authorize(OidcClient client, Secret flow, String callback, boolean prompt) {
     return discover()
-        .map(
-            known ->
-                new AuthenticationRequest.Builder(
-                        ResponseType.CODE,
-                        scopeOf(client, known),
-                        new ClientID(client.id()),
-                        URI.create(callback))
-                    .endpointURI(known.getAuthorizationEndpointURI())
-                    .state(new State(flow.derive("state")))
-                    .nonce(new Nonce(flow.derive("nonce")))
-                    .codeChallenge(verifierOf(flow), CodeChallengeMethod.S256)
-                    .prompt(prompt ? new Prompt(Prompt.Type.LOGIN) : null)
-                    .build()
-                    .toURI()
-                    .toString());
+        .map(known ->
+            new AuthenticationRequest.Builder(
+                    ResponseType.CODE,
+                    scopeOf(client, known),
+                    new ClientID(client.id()),
+                    URI.create(callback))
+                .endpointURI(known.getAuthorizationEndpointURI())
+                .state(new State(flow.derive("state")))
+                .nonce(new Nonce(flow.derive("nonce")))
+                .codeChallenge(verifierOf(flow), CodeChallengeMethod.S256)
+                .prompt(prompt ? new Prompt(Prompt.Type.LOGIN) : null)
+                .build()
+                .toURI()
+                .toString());
   }
 
   Future<Tokens> redeemCode(OidcClient client, Secret flow, String callback, String code) {
@@ -145,32 +144,29 @@ final class IssuerGrants {
   /** Keycloak demands PKCE in this flow too, if the client has it. Other issuers ignore it. */
   Future<DeviceAuthorizationSuccessResponse> authorizeDevice(OidcClient client, Secret flow) {
     return discover()
-        .compose(
-            known -> {
-              if (known.getDeviceAuthorizationEndpointURI() == null) {
-                return Future.failedFuture(new Denied("unsupported_grant_type"));
-              }
-              checkEndpoint(
-                  "device_authorization_endpoint", known.getDeviceAuthorizationEndpointURI());
-              CodeChallenge challenge =
-                  CodeChallenge.compute(CodeChallengeMethod.S256, verifierOf(flow));
-              return post(
-                  client,
-                  known,
-                  credentials ->
-                      credentials
-                          .map(DeviceAuthorizationRequest.Builder::new)
-                          .orElseGet(
-                              () ->
-                                  new DeviceAuthorizationRequest.Builder(new ClientID(client.id())))
-                          .endpointURI(known.getDeviceAuthorizationEndpointURI())
-                          .scope(scopeOf(client, known))
-                          .customParameter("code_challenge", challenge.getValue())
-                          .customParameter("code_challenge_method", "S256")
-                          .build()
-                          .toHTTPRequest(),
-                  DeviceAuthorizationSuccessResponse::parse);
-            });
+        .compose(known -> {
+          if (known.getDeviceAuthorizationEndpointURI() == null) {
+            return Future.failedFuture(new Denied("unsupported_grant_type"));
+          }
+          checkEndpoint("device_authorization_endpoint", known.getDeviceAuthorizationEndpointURI());
+          CodeChallenge challenge =
+              CodeChallenge.compute(CodeChallengeMethod.S256, verifierOf(flow));
+          return post(
+              client,
+              known,
+              credentials ->
+                  credentials
+                      .map(DeviceAuthorizationRequest.Builder::new)
+                      .orElseGet(
+                          () -> new DeviceAuthorizationRequest.Builder(new ClientID(client.id())))
+                      .endpointURI(known.getDeviceAuthorizationEndpointURI())
+                      .scope(scopeOf(client, known))
+                      .customParameter("code_challenge", challenge.getValue())
+                      .customParameter("code_challenge_method", "S256")
+                      .build()
+                      .toHTTPRequest(),
+              DeviceAuthorizationSuccessResponse::parse);
+        });
   }
 
   Future<Tokens> redeemDeviceCode(OidcClient client, Secret flow, String deviceCode) {
@@ -181,24 +177,21 @@ final class IssuerGrants {
   private Future<Tokens> requestTokens(
       OidcClient client, AuthorizationGrant grant, Optional<CodeVerifier> extraVerifier) {
     return discover()
-        .compose(
-            known ->
-                post(
-                    client,
-                    known,
-                    credentials -> {
-                      URI endpoint = known.getTokenEndpointURI();
-                      TokenRequest.Builder request =
-                          credentials.isPresent()
-                              ? new TokenRequest.Builder(endpoint, credentials.get(), grant)
-                              : new TokenRequest.Builder(
-                                  endpoint, new ClientID(client.id()), grant);
-                      extraVerifier.ifPresent(
-                          verifier ->
-                              request.customParameter("code_verifier", verifier.getValue()));
-                      return request.build().toHTTPRequest();
-                    },
-                    IssuerGrants::parseTokens));
+        .compose(known ->
+            post(
+                client,
+                known,
+                credentials -> {
+                  URI endpoint = known.getTokenEndpointURI();
+                  TokenRequest.Builder request =
+                      credentials.isPresent()
+                          ? new TokenRequest.Builder(endpoint, credentials.get(), grant)
+                          : new TokenRequest.Builder(endpoint, new ClientID(client.id()), grant);
+                  extraVerifier.ifPresent(
+                      verifier -> request.customParameter("code_verifier", verifier.getValue()));
+                  return request.build().toHTTPRequest();
+                },
+                IssuerGrants::parseTokens));
   }
 
   private static Tokens parseTokens(JSONObject json) throws ParseException {
@@ -218,17 +211,16 @@ final class IssuerGrants {
             () -> message.apply(client.readSecret().map(text -> identify(client, text, known))),
             false)
         .compose(this::send)
-        .map(
-            answer -> {
-              if (answer.ok()) {
-                return parse(answer.body(), parser, "response");
-              }
-              String error = parse(answer.body(), ErrorObject::parse, "error").getCode();
-              if (error != null && List.of(400, 401, 403, 428).contains(answer.code())) {
-                throw new Denied(error);
-              }
-              throw reportSilence("status " + answer.code());
-            });
+        .map(answer -> {
+          if (answer.ok()) {
+            return parse(answer.body(), parser, "response");
+          }
+          String error = parse(answer.body(), ErrorObject::parse, "error").getCode();
+          if (error != null && List.of(400, 401, 403, 428).contains(answer.code())) {
+            throw new Denied(error);
+          }
+          throw reportSilence("status " + answer.code());
+        });
   }
 
   private static ClientAuthentication identify(

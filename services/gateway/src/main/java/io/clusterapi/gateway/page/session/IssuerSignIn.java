@@ -42,26 +42,23 @@ final class IssuerSignIn {
    */
   Future<Identity> accept(Future<Tokens> answer, Optional<String> nonce) {
     return answer
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    failure instanceof Denied denied ? lackIdToken(denied.code()) : failure))
-        .compose(
-            tokens ->
-                checkIdToken(tokens, nonce).map(user -> new Identity(user, renewalOf(tokens))));
+        .recover(failure ->
+            Future.failedFuture(
+                failure instanceof Denied denied ? lackIdToken(denied.code()) : failure))
+        .compose(tokens ->
+            checkIdToken(tokens, nonce).map(user -> new Identity(user, renewalOf(tokens))));
   }
 
   private Future<User> checkIdToken(Tokens tokens, Optional<String> nonce) {
     return authentication
         .findByIdToken(tokens.idToken().orElseThrow(() -> lackIdToken("no reason given")), nonce)
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    failure instanceof ApiFailure refused && refused.code() == 401
-                        ? reject(
-                            "The gateway rejected the identity provider's ID token: %s."
-                                .formatted(refused.getMessage()))
-                        : failure));
+        .recover(failure ->
+            Future.failedFuture(
+                failure instanceof ApiFailure refused && refused.code() == 401
+                    ? reject(
+                        "The gateway rejected the identity provider's ID token: %s."
+                            .formatted(refused.getMessage()))
+                    : failure));
   }
 
   private Optional<Renewal> renewalOf(Tokens tokens) {

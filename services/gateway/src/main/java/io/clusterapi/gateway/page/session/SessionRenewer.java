@@ -59,16 +59,14 @@ record SessionRenewer(
     Row claim = Row.seal(ticket.with(ticket.renewal().orElseThrow().claim(now)), secret);
     return tickets
         .replace(secret, row, claim)
-        .compose(
-            current ->
-                current.filter(found -> found.sealed().equals(claim.sealed())).isEmpty()
-                    ? Future.succeededFuture(current)
-                    : ask(claim.ticket(), now)
-                        .compose(
-                            next ->
-                                next.isPresent()
-                                    ? store(secret, claim, Row.seal(next.get(), secret), 1)
-                                    : end(secret, ticket.user())));
+        .compose(current ->
+            current.filter(found -> found.sealed().equals(claim.sealed())).isEmpty()
+                ? Future.succeededFuture(current)
+                : ask(claim.ticket(), now)
+                    .compose(next ->
+                        next.isPresent()
+                            ? store(secret, claim, Row.seal(next.get(), secret), 1)
+                            : end(secret, ticket.user())));
   }
 
   /** Returns the next content of the session; empty if it must end. Never fails. */
@@ -76,21 +74,20 @@ record SessionRenewer(
     return Future.succeededFuture(ticket.renewal().orElseThrow().refreshToken())
         .compose(token -> grants.refresh(client, token))
         .compose(tokens -> accept(ticket, tokens, asked))
-        .otherwise(
-            failure -> {
-              if (failure instanceof Denied denied) {
-                if (!NOT_ABOUT_THE_USER.contains(denied.code())) {
-                  return refuse(ticket, "the issuer answered " + denied.code());
-                }
-                LOG.warnf(
-                    "a session cannot be renewed: the issuer answered %s. Check %s",
-                    denied.code(), client.settings());
-              } else if (!(failure instanceof ApiFailure)) {
-                // Not the failure itself, whose message may quote a token.
-                LOG.warnf("a session cannot be renewed (fault ID %s)", ProductFault.id(failure));
-              }
-              return postpone(ticket);
-            });
+        .otherwise(failure -> {
+          if (failure instanceof Denied denied) {
+            if (!NOT_ABOUT_THE_USER.contains(denied.code())) {
+              return refuse(ticket, "the issuer answered " + denied.code());
+            }
+            LOG.warnf(
+                "a session cannot be renewed: the issuer answered %s. Check %s",
+                denied.code(), client.settings());
+          } else if (!(failure instanceof ApiFailure)) {
+            // Not the failure itself, whose message may quote a token.
+            LOG.warnf("a session cannot be renewed (fault ID %s)", ProductFault.id(failure));
+          }
+          return postpone(ticket);
+        });
   }
 
   private Future<Optional<Ticket>> accept(Ticket old, Tokens tokens, Instant asked) {
@@ -109,17 +106,15 @@ record SessionRenewer(
     }
     return authentication
         .findByIdToken(tokens.idToken().get(), Optional.empty())
-        .map(
-            user ->
-                user.name().equals(old.user().name()) && user.uid().equals(old.user().uid())
-                    ? Optional.of(old.with(user).with(renewal.confirm(asked)))
-                    : refuse(old, "the new ID token belongs to another user"))
-        .otherwise(
-            failure ->
-                failure instanceof ApiFailure refused && refused.code() == 401
-                    ? refuse(old, refused.getMessage())
-                    // The old refresh token may be spent, so the new one is kept.
-                    : postpone(old.with(renewal)));
+        .map(user ->
+            user.name().equals(old.user().name()) && user.uid().equals(old.user().uid())
+                ? Optional.of(old.with(user).with(renewal.confirm(asked)))
+                : refuse(old, "the new ID token belongs to another user"))
+        .otherwise(failure ->
+            failure instanceof ApiFailure refused && refused.code() == 401
+                ? refuse(old, refused.getMessage())
+                // The old refresh token may be spent, so the new one is kept.
+                : postpone(old.with(renewal)));
   }
 
   private Optional<Ticket> postpone(Ticket ticket) {
@@ -135,13 +130,12 @@ record SessionRenewer(
   private Future<Optional<Row>> store(Secret secret, Row claim, Row next, int attempt) {
     return tickets
         .replace(secret, claim, next)
-        .recover(
-            failure ->
-                attempt < STORE_ATTEMPTS
-                    ? vertx
-                        .timer(STORE_RETRY_MILLIS)
-                        .compose(_ -> store(secret, claim, next, attempt + 1))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            attempt < STORE_ATTEMPTS
+                ? vertx
+                    .timer(STORE_RETRY_MILLIS)
+                    .compose(_ -> store(secret, claim, next, attempt + 1))
+                : Future.failedFuture(failure));
   }
 
   /** If the row stays, it is never confirmed again, and the next attempt removes it. */

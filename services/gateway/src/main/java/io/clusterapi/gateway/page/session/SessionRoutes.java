@@ -103,17 +103,16 @@ public final class SessionRoutes {
 
   private SessionStore newStore(Purpose purpose, Optional<OidcClient> client) {
     Optional<SessionRenewer> renewer =
-        client.map(
-            known ->
-                new SessionRenewer(
-                    vertx,
-                    newTickets(purpose),
-                    renewals.orElseThrow(),
-                    known,
-                    authentication,
-                    settings.sessionLife(),
-                    user -> AuthRoutes.audit(accessLog, user, "update", "sessions", 401),
-                    clock));
+        client.map(known ->
+            new SessionRenewer(
+                vertx,
+                newTickets(purpose),
+                renewals.orElseThrow(),
+                known,
+                authentication,
+                settings.sessionLife(),
+                user -> AuthRoutes.audit(accessLog, user, "update", "sessions", 401),
+                clock));
     SessionStore store = new SessionStore(vertx, newTickets(purpose), settings, renewer, clock);
     stores.add(store);
     return store;

@@ -85,11 +85,10 @@ final class SessionStore {
   Future<Optional<Ticket>> end(Secret secret) {
     return tickets
         .take(secret)
-        .map(
-            ended -> {
-              ended.ifPresent(_ -> remember(secret, Optional.empty()));
-              return ended;
-            });
+        .map(ended -> {
+          ended.ifPresent(_ -> remember(secret, Optional.empty()));
+          return ended;
+        });
   }
 
   /** Makes this gateway read each session again at its next use. */

@@ -38,19 +38,17 @@ public final class Sessions implements SessionUsers {
     Secret key = Secret.random();
     return store
         .start(join(cookie, key.text()), user, token, renewal, life)
-        .map(
-            ticket -> {
-              COOKIE.set(request, cookie, life);
-              return new Started(ticket, key);
-            });
+        .map(ticket -> {
+          COOKIE.set(request, cookie, life);
+          return new Started(ticket, key);
+        });
   }
 
   /** Ends the request's session at all gateways, and removes its cookie. */
   Future<Optional<Ticket>> end(HttpServerRequest request) {
     return readSecret(request)
-        .map(
-            secret ->
-                store.end(secret).onSuccess(ended -> ended.ifPresent(_ -> COOKIE.clear(request))))
+        .map(secret ->
+            store.end(secret).onSuccess(ended -> ended.ifPresent(_ -> COOKIE.clear(request))))
         .orElseGet(() -> Future.succeededFuture(Optional.empty()));
   }
 

@@ -42,16 +42,14 @@ record SignIn(
     route(router, HttpMethod.POST, SESSION, this::signIn);
     route(router, HttpMethod.GET, SESSION, this::showSession);
     route(router, HttpMethod.DELETE, SESSION, this::signOut);
-    codeFlow.ifPresent(
-        flow -> {
-          route(
-              router,
-              HttpMethod.GET,
-              "/auth/oidc/start",
-              request ->
-                  redirect(request, flow.start(request, settings.urlFor(request) + CALLBACK)));
-          route(router, HttpMethod.GET, CALLBACK, request -> finishFlow(request, flow));
-        });
+    codeFlow.ifPresent(flow -> {
+      route(
+          router,
+          HttpMethod.GET,
+          "/auth/oidc/start",
+          request -> redirect(request, flow.start(request, settings.urlFor(request) + CALLBACK)));
+      route(router, HttpMethod.GET, CALLBACK, request -> finishFlow(request, flow));
+    });
   }
 
   private Future<Answer> listMethods() {
@@ -76,15 +74,14 @@ record SignIn(
         .compose(_ -> authentication.authenticate(request))
         .compose(user -> links.issue(secret, user, token, Optional.empty(), LINK_LIFE))
         .map(Tickets.Row::ticket)
-        .map(
-            link -> {
-              audit(link.user(), "create", "links", 201);
-              return new Answer(
-                  201,
-                  newObject()
-                      .put("url", settings.urlFor(request) + pathOf(secret))
-                      .put("expires", link.expires().toString()));
-            });
+        .map(link -> {
+          audit(link.user(), "create", "links", 201);
+          return new Answer(
+              201,
+              newObject()
+                  .put("url", settings.urlFor(request) + pathOf(secret))
+                  .put("expires", link.expires().toString()));
+        });
   }
 
   /** The flow ends with a link, because only the page can store the key of a session. */
@@ -99,28 +96,25 @@ record SignIn(
 
   private Future<Answer> signIn(HttpServerRequest request) {
     return AuthRoutes.readJson(request)
-        .compose(
-            body -> {
-              if (body.has("link") == body.has("token")) {
-                throw ApiFailure.badRequest("expected either the field link or the field token");
-              }
-              return body.has("link")
-                  ? useLink(request, new Secret(body.path("link").asText()))
-                  : useToken(request, body.path("token").asText().strip());
-            });
+        .compose(body -> {
+          if (body.has("link") == body.has("token")) {
+            throw ApiFailure.badRequest("expected either the field link or the field token");
+          }
+          return body.has("link")
+              ? useLink(request, new Secret(body.path("link").asText()))
+              : useToken(request, body.path("token").asText().strip());
+        });
   }
 
   private Future<Answer> useLink(HttpServerRequest request, Secret secret) {
     return links
         .take(secret)
-        .map(
-            link ->
-                link.orElseThrow(
-                    () ->
-                        ApiFailure.of(
-                            401,
-                            "Unauthorized",
-                            "This link was already used, or has expired. To get a new link, run ./capi page.")))
+        .map(link ->
+            link.orElseThrow(() ->
+                ApiFailure.of(
+                    401,
+                    "Unauthorized",
+                    "This link was already used, or has expired. To get a new link, run ./capi page.")))
         .compose(sessions::checkToken)
         .compose(link -> startSession(request, link.user(), link.token(), link.renewal()));
   }
@@ -130,12 +124,11 @@ record SignIn(
         token.isEmpty()
             ? Future.failedFuture(ApiFailure.unauthorized())
             : authentication.findByToken(token);
-    return user.recover(
-            failure ->
-                Future.failedFuture(
-                    failure instanceof ApiFailure refused && refused.code() == 401
-                        ? explainRejection(token, refused)
-                        : failure))
+    return user.recover(failure ->
+            Future.failedFuture(
+                failure instanceof ApiFailure refused && refused.code() == 401
+                    ? explainRejection(token, refused)
+                    : failure))
         .compose(known -> startSession(request, known, token, Optional.empty()));
   }
 
@@ -151,37 +144,32 @@ record SignIn(
       HttpServerRequest request, User user, String token, Optional<Renewal> renewal) {
     return namespaces
         .find(user)
-        .compose(
-            visible ->
-                sessions
-                    .start(request, user, token, renewal)
-                    .map(
-                        started -> {
-                          audit(user, "create", "sessions", 201);
-                          return new Answer(
-                              201,
-                              describe(started.ticket(), visible).put("key", started.key().text()));
-                        }));
+        .compose(visible ->
+            sessions
+                .start(request, user, token, renewal)
+                .map(started -> {
+                  audit(user, "create", "sessions", 201);
+                  return new Answer(
+                      201, describe(started.ticket(), visible).put("key", started.key().text()));
+                }));
   }
 
   private Future<Answer> showSession(HttpServerRequest request) {
     return sessions
         .find(request)
-        .compose(
-            session ->
-                namespaces
-                    .find(session.user())
-                    .map(visible -> new Answer(200, describe(session, visible))));
+        .compose(session ->
+            namespaces
+                .find(session.user())
+                .map(visible -> new Answer(200, describe(session, visible))));
   }
 
   private Future<Answer> signOut(HttpServerRequest request) {
     return sessions
         .end(request)
-        .map(
-            ended -> {
-              ended.ifPresent(session -> audit(session.user(), "delete", "sessions", 204));
-              return new Answer(204, newObject());
-            });
+        .map(ended -> {
+          ended.ifPresent(session -> audit(session.user(), "delete", "sessions", 204));
+          return new Answer(204, newObject());
+        });
   }
 
   private void audit(User user, String verb, String resource, int code) {
@@ -196,16 +184,14 @@ record SignIn(
   /** Sends the browser on. After a refusal it goes to the page, which shows the reason. */
   private static Future<Answer> redirect(HttpServerRequest request, Future<String> target) {
     return target
-        .recover(
-            failure ->
-                failure instanceof ApiFailure refused
-                    ? Future.succeededFuture("/#signin-error=" + encode(refused.getMessage()))
-                    : Future.failedFuture(failure))
-        .map(
-            address -> {
-              request.response().putHeader("Location", address);
-              return new Answer(303, newObject());
-            });
+        .recover(failure ->
+            failure instanceof ApiFailure refused
+                ? Future.succeededFuture("/#signin-error=" + encode(refused.getMessage()))
+                : Future.failedFuture(failure))
+        .map(address -> {
+          request.response().putHeader("Location", address);
+          return new Answer(303, newObject());
+        });
   }
 
   private static String encode(String text) {

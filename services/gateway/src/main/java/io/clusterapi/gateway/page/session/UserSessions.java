@@ -65,16 +65,15 @@ record UserSessions(
             .compose(person -> callTable(revoke ? "revoke" : "list", person));
     if (revoke) {
       result =
-          result.andThen(
-              done -> {
-                if (done.succeeded()) {
-                  revoked.run();
-                  accessLog.record(caller, right.apply(done.result().path("user").asText()), 200);
-                } else {
-                  int code = done.cause() instanceof ApiFailure failure ? failure.code() : 500;
-                  accessLog.record(caller, right.apply(text), code);
-                }
-              });
+          result.andThen(done -> {
+            if (done.succeeded()) {
+              revoked.run();
+              accessLog.record(caller, right.apply(done.result().path("user").asText()), 200);
+            } else {
+              int code = done.cause() instanceof ApiFailure failure ? failure.code() : 500;
+              accessLog.record(caller, right.apply(text), code);
+            }
+          });
     }
     return result.map(found -> new Answer(200, found));
   }
@@ -102,16 +101,15 @@ record UserSessions(
     ObjectNode literal = AuthRoutes.newObject().put("user", text);
     return people
         .search(text)
-        .compose(
-            matches -> {
-              Optional<JsonNode> exact =
-                  matches.stream().filter(one -> one.path("user").asText().equals(text)).findAny();
-              if (exact.isPresent() || matches.isEmpty()) {
-                return Future.succeededFuture((ObjectNode) exact.orElse(literal));
-              }
-              return callTable("list", literal)
-                  .map(own -> own.path("sessions").isEmpty() ? chooseOne(text, matches) : literal);
-            });
+        .compose(matches -> {
+          Optional<JsonNode> exact =
+              matches.stream().filter(one -> one.path("user").asText().equals(text)).findAny();
+          if (exact.isPresent() || matches.isEmpty()) {
+            return Future.succeededFuture((ObjectNode) exact.orElse(literal));
+          }
+          return callTable("list", literal)
+              .map(own -> own.path("sessions").isEmpty() ? chooseOne(text, matches) : literal);
+        });
   }
 
   private static ObjectNode chooseOne(String text, List<JsonNode> matches) {
@@ -138,17 +136,16 @@ record UserSessions(
     holders.keySet().forEach(request.putArray("holders")::add);
     return table
         .apply(request)
-        .map(
-            answer -> {
-              ObjectNode result = person.deepCopy();
-              ArrayNode sessions = result.putArray("sessions");
-              for (JsonNode ticket : answer.path("tickets")) {
-                sessions
-                    .addObject()
-                    .put("type", holders.get(ticket.path("holder").asText()).title())
-                    .set("expires", ticket.path("expires"));
-              }
-              return result;
-            });
+        .map(answer -> {
+          ObjectNode result = person.deepCopy();
+          ArrayNode sessions = result.putArray("sessions");
+          for (JsonNode ticket : answer.path("tickets")) {
+            sessions
+                .addObject()
+                .put("type", holders.get(ticket.path("holder").asText()).title())
+                .set("expires", ticket.path("expires"));
+          }
+          return result;
+        });
   }
 }

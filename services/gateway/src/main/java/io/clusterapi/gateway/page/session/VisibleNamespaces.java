@@ -52,15 +52,14 @@ public final class VisibleNamespaces {
 
   private Future<List<String>> addVisible(User user, List<String> batch, List<String> names) {
     return Future.all(batch.stream().map(name -> mayList(user, name)).toList())
-        .map(
-            allowed -> {
-              for (int i = 0; i < batch.size(); i++) {
-                if (allowed.<Boolean>resultAt(i)) {
-                  names.add(batch.get(i));
-                }
-              }
-              return names;
-            });
+        .map(allowed -> {
+          for (int i = 0; i < batch.size(); i++) {
+            if (allowed.<Boolean>resultAt(i)) {
+              names.add(batch.get(i));
+            }
+          }
+          return names;
+        });
   }
 
   private Future<Boolean> mayList(User user, String namespace) {

@@ -44,30 +44,28 @@ public final class AdoptedMachines implements HostAdopter {
   @Override
   public HostAdoption examine(HostAdoption adoption, ClusterSnapshot snapshot) {
     SetChoice sets = new SetChoice(snapshot);
-    return adoption.examine(
-        host -> {
-          Machine machine = machineOf(host, sets, snapshot);
-          MachineSpec spec = machine.getSpec();
-          String template =
-              Objects.annotation(machine, Labels.INFRASTRUCTURE_TEMPLATE)
-                  .orElseThrow(
-                      () ->
-                          new Refused(
-                              "the instance cannot be adopted, because its Machine does not record which"
-                                  + " infrastructure template it was created from. Restore from a newer backup"));
-          if (MachineController.isControlPlane(machine) != host.node().controlPlane()) {
-            throw new Refused(
-                "the instance cannot be adopted, because its Node and its Machine disagree on whether it"
-                    + " is a control plane node or a worker. Wait until the Node has joined the cluster");
-          }
-          return host.withTemplate(template)
-              .with(
-                  new YoungerHost.Placement(
-                      machine.getMetadata().getUid(),
-                      spec.version == null ? "" : spec.version,
-                      spec.failureDomain == null ? "" : spec.failureDomain,
-                      Objects.labels(machine)));
-        });
+    return adoption.examine(host -> {
+      Machine machine = machineOf(host, sets, snapshot);
+      MachineSpec spec = machine.getSpec();
+      String template =
+          Objects.annotation(machine, Labels.INFRASTRUCTURE_TEMPLATE)
+              .orElseThrow(() ->
+                  new Refused(
+                      "the instance cannot be adopted, because its Machine does not record which"
+                          + " infrastructure template it was created from. Restore from a newer backup"));
+      if (MachineController.isControlPlane(machine) != host.node().controlPlane()) {
+        throw new Refused(
+            "the instance cannot be adopted, because its Node and its Machine disagree on whether it"
+                + " is a control plane node or a worker. Wait until the Node has joined the cluster");
+      }
+      return host.withTemplate(template)
+          .with(
+              new YoungerHost.Placement(
+                  machine.getMetadata().getUid(),
+                  spec.version == null ? "" : spec.version,
+                  spec.failureDomain == null ? "" : spec.failureDomain,
+                  Objects.labels(machine)));
+    });
   }
 
   @Override
@@ -76,14 +74,11 @@ public final class AdoptedMachines implements HostAdopter {
     Map<String, Write> machines = new TreeMap<>();
     adoption
         .fates()
-        .forEach(
-            (name, fate) ->
-                snapshot
-                    .named(Machine.class, name)
-                    .ifPresent(
-                        stored ->
-                            machines.put(
-                                name, write(Mapper.copy(stored, Machine.class), null, fate))));
+        .forEach((name, fate) ->
+            snapshot
+                .named(Machine.class, name)
+                .ifPresent(stored ->
+                    machines.put(name, write(Mapper.copy(stored, Machine.class), null, fate))));
     for (YoungerHost host : adoption.hosts()) {
       Machine machine = machineOf(host, sets, snapshot);
       attach(host, machine, snapshot.now());
@@ -161,11 +156,10 @@ public final class AdoptedMachines implements HostAdopter {
     ControlPlaneDesired controlPlane =
         snapshot
             .view(ControlPlaneDesired.class)
-            .orElseThrow(
-                () ->
-                    new Refused(
-                        "the control plane instance cannot be adopted, because the restored cluster has no"
-                            + " control plane object. Restore from a newer backup"));
+            .orElseThrow(() ->
+                new Refused(
+                    "the control plane instance cannot be adopted, because the restored cluster has no"
+                        + " control plane object. Restore from a newer backup"));
     Meta owner = controlPlane.getMeta();
     return MachineCommands.machine(
         CreateMachine.newBuilder()

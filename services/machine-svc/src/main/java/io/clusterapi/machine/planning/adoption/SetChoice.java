@@ -42,9 +42,8 @@ final class SetChoice {
   private MachineDeployment findDeployment(String set) {
     List<MachineDeployment> found =
         snapshot.all(MachineDeployment.class).stream()
-            .filter(
-                one ->
-                    stem(ChildNames.child(one.getMetadata().getName(), "", "")).equals(stem(set)))
+            .filter(one ->
+                stem(ChildNames.child(one.getMetadata().getName(), "", "")).equals(stem(set)))
             .toList();
     if (found.size() != 1) {
       throw new Refused(
@@ -63,11 +62,10 @@ final class SetChoice {
   private MachineSet choose(YoungerHost host, MachineDeployment deployment) {
     Optional<MachineSet> fitting =
         sets.stream()
-            .filter(
-                set ->
-                    Objects.isControlledBy(set, deployment)
-                        && !Objects.isDeleting(set)
-                        && hasVersion(set, host))
+            .filter(set ->
+                Objects.isControlledBy(set, deployment)
+                    && !Objects.isDeleting(set)
+                    && hasVersion(set, host))
             .max(Comparator.comparing(set -> set.getMetadata().getCreationTimestamp()));
     if (fitting.isPresent()) {
       return fitting.get();

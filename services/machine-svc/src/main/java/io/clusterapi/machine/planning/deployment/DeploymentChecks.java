@@ -62,9 +62,8 @@ final class DeploymentChecks {
         state,
         since ->
             sets.stream()
-                .anyMatch(
-                    set ->
-                        set != current.orElse(null) && isFrom(since, set, deployment, snapshot)));
+                .anyMatch(set ->
+                    set != current.orElse(null) && isFrom(since, set, deployment, snapshot)));
   }
 
   /** A rotation may use the template that runs. */
@@ -88,9 +87,8 @@ final class DeploymentChecks {
     List<Machine> machines = Machines.of(snapshot).controlledBy(set).staying().list();
     long recent =
         machines.stream()
-            .filter(
-                machine ->
-                    !Instant.parse(machine.getMetadata().getCreationTimestamp()).isBefore(since))
+            .filter(machine ->
+                !Instant.parse(machine.getMetadata().getCreationTimestamp()).isBefore(since))
             .count();
     return MachineSetController.desired(set) > 0
         && recent > 0

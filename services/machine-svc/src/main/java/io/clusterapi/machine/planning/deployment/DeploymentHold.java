@@ -94,11 +94,9 @@ final class DeploymentHold {
         hold.sets.stream()
             .filter(set -> !hold.isRotated(set) && !hold.isRefreshed(set))
             .reduce((_, newer) -> newer)
-            .orElseGet(
-                () ->
-                    Collections.max(
-                        hold.sets,
-                        Comparator.comparing(hold::canJoin).thenComparing(hold.byProof())));
+            .orElseGet(() ->
+                Collections.max(
+                    hold.sets, Comparator.comparing(hold::canJoin).thenComparing(hold.byProof())));
     return withReplacingFieldsOf(model, deployment);
   }
 
@@ -254,16 +252,15 @@ final class DeploymentHold {
     }
     Map<String, Note> notes = new LinkedHashMap<>();
     Map<String, Integer> changed = new LinkedHashMap<>();
-    sets.forEach(
-        set ->
-            RolloutPlanner.scale(
-                set,
-                replicas.get(name(set)),
-                changed,
-                notes,
-                "the MachineDeployment's rollout is on hold, but it is still scaled to "
-                    + desired
-                    + " replicas"));
+    sets.forEach(set ->
+        RolloutPlanner.scale(
+            set,
+            replicas.get(name(set)),
+            changed,
+            notes,
+            "the MachineDeployment's rollout is on hold, but it is still scaled to "
+                + desired
+                + " replicas"));
     return new RolloutPlanner.Scaling(changed, notes);
   }
 

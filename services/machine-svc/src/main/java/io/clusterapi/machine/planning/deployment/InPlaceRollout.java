@@ -263,13 +263,11 @@ public final class InPlaceRollout {
         .filter(_ -> preflightFailed)
         .ifPresent(ConditionCause.of(ConditionCause.Code.PreflightFailed)::addTo);
     findRollingOut(scope.object())
-        .ifPresent(
-            condition -> {
-              InPlaceUpdater.showReason(condition, questions);
-              remarks.forEach(
-                  remark ->
-                      condition.setMessage((condition.getMessage() + "\n* " + remark).strip()));
-            });
+        .ifPresent(condition -> {
+          InPlaceUpdater.showReason(condition, questions);
+          remarks.forEach(
+              remark -> condition.setMessage((condition.getMessage() + "\n* " + remark).strip()));
+        });
   }
 
   private static Optional<Condition> findRollingOut(MachineDeployment deployment) {
@@ -324,19 +322,17 @@ public final class InPlaceRollout {
       Scaling replacing, MachineSet current, List<MachineSet> sets, boolean needsSpare) {
     int total =
         sets.stream()
-            .mapToInt(
-                set ->
-                    Math.max(Objects.isDeleting(set) ? 0 : replicas(set), machinesOf(set).count()))
+            .mapToInt(set ->
+                Math.max(Objects.isDeleting(set) ? 0 : replicas(set), machinesOf(set).count()))
             .sum();
     boolean busy =
         Replicas.of(machinesOf(current)).available() != replicas(current)
             || machinesOf(current).any(InPlaceRollout::isUnfinished)
             || sets.stream()
-                .anyMatch(
-                    set ->
-                        change(set, replacing) < 0
-                            || machinesOf(set).count() > replicas(set)
-                            || machinesOf(set).any(MachineTraits::updating));
+                .anyMatch(set ->
+                    change(set, replacing) < 0
+                        || machinesOf(set).count() > replicas(set)
+                        || machinesOf(set).any(MachineTraits::updating));
     return Math.min(
         change(current, replacing),
         Math.max(Deployments.replicas(scope.object()) - total, needsSpare && !busy ? 1 : 0));
@@ -381,11 +377,10 @@ public final class InPlaceRollout {
     Machine next = Mapper.copy(machine, Machine.class);
     next.getMetadata()
         .getOwnerReferences()
-        .replaceAll(
-            owner ->
-                owner.getUid().equals(from.getMetadata().getUid())
-                    ? Objects.controllerReference(to)
-                    : owner);
+        .replaceAll(owner ->
+            owner.getUid().equals(from.getMetadata().getUid())
+                ? Objects.controllerReference(to)
+                : owner);
     TemplateKeys before =
         scope.snapshot().memory(from, SetMemory.class).orElse(SetMemory.NOTHING).handedDown();
     InPlaceChanges.of(to, SetMachines.machine(to, 0), before).applyTo(next);

@@ -67,14 +67,13 @@ final class RolloutPlanner {
     Map<String, Note> notes = new LinkedHashMap<>();
     old.stream()
         .filter(set -> isRejected(deployment, set, machines))
-        .forEach(
-            set ->
-                scale(
-                    set,
-                    0,
-                    wanted,
-                    notes,
-                    "the cloud has refused to create the instances for this MachineSet's Machines"));
+        .forEach(set ->
+            scale(
+                set,
+                0,
+                wanted,
+                notes,
+                "the cloud has refused to create the instances for this MachineSet's Machines"));
     if (!wanted.isEmpty()) {
       return new Scaling(wanted, notes);
     }

@@ -37,12 +37,11 @@ record ConditionFacts(ByType machine, Optional<ByType> node) {
     ByType node =
         type ->
             Optional.ofNullable(conditions.get(type))
-                .map(
-                    found ->
-                        new Fact(
-                            found.path("status").asText(),
-                            Optional.of(found.path("reason").asText()),
-                            parse(found.path("since").asText())));
+                .map(found ->
+                    new Fact(
+                        found.path("status").asText(),
+                        Optional.of(found.path("reason").asText()),
+                        parse(found.path("since").asText())));
     return new ConditionFacts(
         ofMachine(machine), Optional.of(node).filter(_ -> conditions.isObject()));
   }
@@ -67,27 +66,25 @@ record ConditionFacts(ByType machine, Optional<ByType> node) {
   private static ByType ofMachine(Machine machine) {
     return type ->
         Conditions.get(MachineConditions.conditions(machine), type)
-            .map(
-                found ->
-                    new Fact(
-                        found.getStatus(),
-                        Optional.ofNullable(found.getReason()),
-                        parse(found.getLastTransitionTime())));
+            .map(found ->
+                new Fact(
+                    found.getStatus(),
+                    Optional.ofNullable(found.getReason()),
+                    parse(found.getLastTransitionTime())));
   }
 
   private static ByType ofNode(NodeObserved node) {
     return type ->
         Optional.of(MachineHealth.status(node, type))
             .filter(status -> !status.isEmpty())
-            .map(
-                status ->
-                    new Fact(
-                        status,
-                        type.equals("Ready")
-                            ? Optional.of(node.getReadyReason())
-                            : Optional.ofNullable(node.getConditionReasons())
-                                .map(reasons -> reasons.getOrDefault(type, "")),
-                        Optional.ofNullable(node.getConditionsSince().get(type))));
+            .map(status ->
+                new Fact(
+                    status,
+                    type.equals("Ready")
+                        ? Optional.of(node.getReadyReason())
+                        : Optional.ofNullable(node.getConditionReasons())
+                            .map(reasons -> reasons.getOrDefault(type, "")),
+                    Optional.ofNullable(node.getConditionsSince().get(type))));
   }
 
   private static Optional<Instant> parse(String time) {

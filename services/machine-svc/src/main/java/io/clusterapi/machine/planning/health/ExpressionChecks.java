@@ -131,11 +131,10 @@ final class ExpressionChecks {
     return facts
         .find(query.subject(), query.type())
         .filter(fact -> fact.status().equals(query.status()))
-        .filter(
-            fact ->
-                query.reason().isEmpty()
-                    || fact.reason().isEmpty()
-                    || fact.reason().equals(query.reason()));
+        .filter(fact ->
+            query.reason().isEmpty()
+                || fact.reason().isEmpty()
+                || fact.reason().equals(query.reason()));
   }
 
   private static Optional<Instant> findMatchTime(ConditionQuery query, ConditionFacts facts) {

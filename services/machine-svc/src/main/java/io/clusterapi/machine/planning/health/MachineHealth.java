@@ -154,11 +154,10 @@ record MachineHealth(
         && !machine.annotations().containsKey(Labels.REMEDIATE)
         && signs.stream()
             .filter(sign -> sign.subject() == Subject.MACHINE)
-            .noneMatch(
-                sign ->
-                    Conditions.get(conditions, sign.type())
-                        .filter(found -> found.getStatus().equals(sign.status()))
-                        .isPresent());
+            .noneMatch(sign ->
+                Conditions.get(conditions, sign.type())
+                    .filter(found -> found.getStatus().equals(sign.status()))
+                    .isPresent());
   }
 
   /** The Nodes that have a condition of the check, for however short a time. */
@@ -203,11 +202,10 @@ record MachineHealth(
   private static List<Finding> checkMachineConditions(
       Machine machine, MachineHealthCheckSpec check) {
     return machineRules(check).stream()
-        .flatMap(
-            rule ->
-                Conditions.get(MachineConditions.conditions(machine), rule.type).stream()
-                    .filter(condition -> condition.getStatus().equals(rule.status))
-                    .map(condition -> finding(rule, condition)))
+        .flatMap(rule ->
+            Conditions.get(MachineConditions.conditions(machine), rule.type).stream()
+                .filter(condition -> condition.getStatus().equals(rule.status))
+                .map(condition -> finding(rule, condition)))
         .toList();
   }
 
@@ -252,16 +250,13 @@ record MachineHealth(
     List<Condition> conditions = MachineConditions.conditions(machine);
     if (node.isEmpty()) {
       return Conditions.lastTransition(conditions, "NodeHealthy")
-          .filter(
-              _ ->
-                  Conditions.reason(conditions, "NodeHealthy")
-                      .equals(MachineReason.NodeDeleted.name()))
-          .map(
-              gone ->
-                  new Finding(
-                      MachineReason.NodeDeleted,
-                      "Node " + machine.getStatus().nodeRef.name + " has been deleted",
-                      gone.plus(NODE_DELETED_GRACE)))
+          .filter(_ ->
+              Conditions.reason(conditions, "NodeHealthy").equals(MachineReason.NodeDeleted.name()))
+          .map(gone ->
+              new Finding(
+                  MachineReason.NodeDeleted,
+                  "Node " + machine.getStatus().nodeRef.name + " has been deleted",
+                  gone.plus(NODE_DELETED_GRACE)))
           .stream()
           .toList();
     }
@@ -270,18 +265,17 @@ record MachineHealth(
     for (UnhealthyNodeCondition rule : nodeRules(check)) {
       if (status(node.get(), rule.type).equals(rule.status)) {
         transitionTime(machine, node.get(), rule.type)
-            .ifPresent(
-                since ->
-                    findings.add(
-                        new Finding(
-                            MachineReason.UnhealthyNode,
-                            message(
-                                "Node",
-                                rule.type,
-                                rule.status,
-                                rule.type.equals("Ready") ? node.get().getReadyReason() : "",
-                                rule.timeoutSeconds),
-                            since.plusSeconds(rule.timeoutSeconds))));
+            .ifPresent(since ->
+                findings.add(
+                    new Finding(
+                        MachineReason.UnhealthyNode,
+                        message(
+                            "Node",
+                            rule.type,
+                            rule.status,
+                            rule.type.equals("Ready") ? node.get().getReadyReason() : "",
+                            rule.timeoutSeconds),
+                        since.plusSeconds(rule.timeoutSeconds))));
       }
     }
     return findings;

@@ -162,9 +162,8 @@ public final class MachineHealthCheckController implements Controller<MachineHea
       }
       health
           .problem()
-          .ifPresent(
-              problem ->
-                  problems.add("Machine " + machine.getMetadata().getName() + ", " + problem));
+          .ifPresent(problem ->
+              problems.add("Machine " + machine.getMetadata().getName() + ", " + problem));
       if (health.isUnhealthy()) {
         unhealthy.add(new Unhealthy(machine, health));
       } else if (health.due() == null
@@ -287,20 +286,17 @@ public final class MachineHealthCheckController implements Controller<MachineHea
     Optional<List<Interest>> signs = MachineHealth.findSigns(check.getSpec(), expressions);
     Stream<Machine> unsettled =
         targets
-            .where(
-                machine ->
-                    !cluster.controlPlaneInitialized()
-                        || signs.isEmpty()
-                        || !MachineHealth.isSettled(machine, signs.get()))
+            .where(machine ->
+                !cluster.controlPlaneInitialized()
+                    || signs.isEmpty()
+                    || !MachineHealth.isSettled(machine, signs.get()))
             .list()
             .stream();
     Stream<Machine> suspect =
         MachineHealth.findSuspectNodes(signs.orElse(List.of()), snapshot)
             .flatMap(node -> MachineIndexes.referringTo(node, snapshot))
-            .filter(
-                machine ->
-                    selects(check, Objects.labels(machine))
-                        && !isExempt(Objects.annotations(machine)));
+            .filter(machine ->
+                selects(check, Objects.labels(machine)) && !isExempt(Objects.annotations(machine)));
     Stream.concat(unsettled, suspect)
         .forEach(machine -> byName.put(machine.getMetadata().getName(), machine));
     return byName.values();

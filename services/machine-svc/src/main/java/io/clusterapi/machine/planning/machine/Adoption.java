@@ -108,11 +108,10 @@ public final class Adoption {
   private static boolean isActive(Meta controlPlane, ClusterSnapshot snapshot) {
     return snapshot.views(ControlPlaneDesired.class).stream()
         .map(ControlPlaneDesired::getMeta)
-        .anyMatch(
-            meta ->
-                meta.getUid().equals(controlPlane.getUid())
-                    && meta.getDeletedAt() == null
-                    && !meta.getAnnotations().containsKey(Labels.PAUSED));
+        .anyMatch(meta ->
+            meta.getUid().equals(controlPlane.getUid())
+                && meta.getDeletedAt() == null
+                && !meta.getAnnotations().containsKey(Labels.PAUSED));
   }
 
   private static void setController(HasMetadata next, OwnerReference owner) {

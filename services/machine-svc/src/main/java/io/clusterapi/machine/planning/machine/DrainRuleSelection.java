@@ -38,14 +38,13 @@ final class DrainRuleSelection {
             snapshot.all(MachineDrainRule.class).stream())
         .filter(rule -> appliesTo(rule, Objects.labels(machine), clusterLabels))
         .sorted(Comparator.comparing(rule -> rule.getMetadata().getName()))
-        .forEach(
-            rule -> {
-              ObjectNode entry = rules.addObject();
-              entry.set("drain", Mapper.json().valueToTree(rule.getSpec().drain));
-              if (rule.getSpec().pods != null) {
-                entry.set("pods", Mapper.json().valueToTree(rule.getSpec().pods));
-              }
-            });
+        .forEach(rule -> {
+          ObjectNode entry = rules.addObject();
+          entry.set("drain", Mapper.json().valueToTree(rule.getSpec().drain));
+          if (rule.getSpec().pods != null) {
+            entry.set("pods", Mapper.json().valueToTree(rule.getSpec().pods));
+          }
+        });
     return rules;
   }
 
@@ -54,9 +53,8 @@ final class DrainRuleSelection {
     List<MachineDrainRuleSpec.MachineSelector> machines = rule.getSpec().machines;
     return machines == null
         || machines.stream()
-            .anyMatch(
-                term ->
-                    selects(term.selector, labels) && selects(term.clusterSelector, clusterLabels));
+            .anyMatch(term ->
+                selects(term.selector, labels) && selects(term.clusterSelector, clusterLabels));
   }
 
   private static boolean selects(LabelSelector selector, Map<String, String> labels) {

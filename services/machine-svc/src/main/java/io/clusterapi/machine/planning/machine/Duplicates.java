@@ -52,10 +52,9 @@ public final class Duplicates {
   static boolean borrowsNode(MachineScope scope) {
     return !scope.memory().hostSeen()
         && withSameProviderId(scope)
-            .anyMatch(
-                other ->
-                    !other.getMetadata().getUid().equals(scope.uid())
-                        && MachineSummary.of(other, scope.snapshot()).hostExists());
+            .anyMatch(other ->
+                !other.getMetadata().getUid().equals(scope.uid())
+                    && MachineSummary.of(other, scope.snapshot()).hostExists());
   }
 
   /** Whether another Machine has the providerID of this one. */

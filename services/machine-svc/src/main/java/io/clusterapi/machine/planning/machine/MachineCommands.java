@@ -176,15 +176,14 @@ public final class MachineCommands {
       return snapshot
           .named(Machine.class, command.getName())
           .filter(machine -> machine.getMetadata().getUid().equals(command.getUid()))
-          .<List<Effect>>map(
-              machine -> {
-                Machine next = Mapper.copy(machine, Machine.class);
-                Map<String, String> annotations = new HashMap<>(Objects.annotations(machine));
-                annotations.putAll(command.getSet());
-                command.getRemove().forEach(annotations::remove);
-                next.getMetadata().setAnnotations(annotations);
-                return List.of(new Effect.Update(next, note(command.getAct())));
-              })
+          .<List<Effect>>map(machine -> {
+            Machine next = Mapper.copy(machine, Machine.class);
+            Map<String, String> annotations = new HashMap<>(Objects.annotations(machine));
+            annotations.putAll(command.getSet());
+            command.getRemove().forEach(annotations::remove);
+            next.getMetadata().setAnnotations(annotations);
+            return List.of(new Effect.Update(next, note(command.getAct())));
+          })
           .orElse(List.of());
     }
   }

@@ -118,15 +118,12 @@ public final class MachineConditions {
         .bootstrap()
         .flatMap(observed -> findReady(observed.getConditions()))
         .map(ready -> mirror(type, ready))
-        .orElseGet(
-            () ->
-                Conditions.of(
-                    type,
-                    created,
-                    (created ? MachineReason.Ready : MachineReason.NotReady).name(),
-                    created
-                        ? ""
-                        : config.kind + " status.initialization.dataSecretCreated is false"));
+        .orElseGet(() ->
+            Conditions.of(
+                type,
+                created,
+                (created ? MachineReason.Ready : MachineReason.NotReady).name(),
+                created ? "" : config.kind + " status.initialization.dataSecretCreated is false"));
   }
 
   private static Condition infrastructureCondition(
@@ -152,13 +149,12 @@ public final class MachineConditions {
     if (summary.host().isPresent()) {
       return findReady(summary.host().get().getConditions())
           .map(ready -> mirror(type, ready))
-          .orElseGet(
-              () ->
-                  Conditions.of(
-                      type,
-                      provisioned,
-                      (provisioned ? MachineReason.Ready : MachineReason.NotReady).name(),
-                      provisioned ? "" : kind + " status.initialization.provisioned is false"));
+          .orElseGet(() ->
+              Conditions.of(
+                  type,
+                  provisioned,
+                  (provisioned ? MachineReason.Ready : MachineReason.NotReady).name(),
+                  provisioned ? "" : kind + " status.initialization.provisioned is false"));
     }
     if (provisioned || summary.hostExists() || Objects.isDeleting(machine)) {
       return Referenced.missing(
@@ -301,9 +297,8 @@ public final class MachineConditions {
       summary =
           summary
               .override(deletingCondition(machine, now, plan))
-              .priority(
-                  condition ->
-                      reportsMissingObject(condition) ? Priority.INFO : usual.apply(condition));
+              .priority(condition ->
+                  reportsMissingObject(condition) ? Priority.INFO : usual.apply(condition));
     }
     return summary.condition("Ready", conditions(machine));
   }

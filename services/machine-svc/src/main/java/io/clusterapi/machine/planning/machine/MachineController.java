@@ -289,9 +289,8 @@ public final class MachineController implements Controller<Machine> {
       summary
           .bootstrap()
           .filter(BootstrapObserved::getDataSecretCreated)
-          .ifPresent(
-              bootstrap ->
-                  machine.getSpec().bootstrap.dataSecretName = bootstrap.getDataSecretName());
+          .ifPresent(bootstrap ->
+              machine.getSpec().bootstrap.dataSecretName = bootstrap.getDataSecretName());
     }
     if (machine.getSpec().bootstrap.dataSecretName != null) {
       ensureInitialization(status).bootstrapDataSecretCreated = true;
@@ -306,37 +305,35 @@ public final class MachineController implements Controller<Machine> {
     scope
         .summary()
         .host()
-        .ifPresent(
-            host -> {
-              if (host.getProvisioned() && !host.getProviderId().isEmpty()) {
-                machine.getSpec().providerID = host.getProviderId();
-                ensureInitialization(status).infrastructureProvisioned = true;
-              }
-              if (!host.getAddresses().isEmpty()) {
-                status.addresses =
-                    host.getAddresses().stream().map(MachineController::address).toList();
-              }
-              if (!host.getFailureDomain().isEmpty()) {
-                status.failureDomain = host.getFailureDomain();
-              }
-              host.getMachineLabels()
-                  .forEach((label, value) -> Objects.setLabel(machine, label, value));
-            });
+        .ifPresent(host -> {
+          if (host.getProvisioned() && !host.getProviderId().isEmpty()) {
+            machine.getSpec().providerID = host.getProviderId();
+            ensureInitialization(status).infrastructureProvisioned = true;
+          }
+          if (!host.getAddresses().isEmpty()) {
+            status.addresses =
+                host.getAddresses().stream().map(MachineController::address).toList();
+          }
+          if (!host.getFailureDomain().isEmpty()) {
+            status.failureDomain = host.getFailureDomain();
+          }
+          host.getMachineLabels()
+              .forEach((label, value) -> Objects.setLabel(machine, label, value));
+        });
   }
 
   private static void observeNode(Machine machine, MachineSummary summary) {
     summary
         .node()
         .filter(node -> node.getProviderId().equals(machine.getSpec().providerID))
-        .ifPresent(
-            node -> {
-              MachineStatus status = machine.getStatus();
-              if (status.nodeRef == null) {
-                status.nodeRef = new MachineStatus.NodeReference();
-              }
-              status.nodeRef.name = node.getMeta().getName();
-              status.nodeInfo = NodeInfos.of(node.getNodeInfo());
-            });
+        .ifPresent(node -> {
+          MachineStatus status = machine.getStatus();
+          if (status.nodeRef == null) {
+            status.nodeRef = new MachineStatus.NodeReference();
+          }
+          status.nodeRef.name = node.getMeta().getName();
+          status.nodeInfo = NodeInfos.of(node.getNodeInfo());
+        });
   }
 
   private static void ensureBootstrapRequested(MachineScope scope) {

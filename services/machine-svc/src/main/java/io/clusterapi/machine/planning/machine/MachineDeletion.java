@@ -221,15 +221,13 @@ public final class MachineDeletion {
    */
   private static boolean isDeletedWithControlPlane(MachineScope scope) {
     return Objects.controller(scope.object())
-        .map(
-            owner ->
-                scope.snapshot().views(ControlPlaneDesired.class).stream()
-                    .map(ControlPlaneDesired::getMeta)
-                    .anyMatch(
-                        meta ->
-                            meta.getUid().equals(owner.getUid())
-                                && (meta.getDeletedAt() != null
-                                    || meta.getAnnotations().containsKey(EtcdRestore.IN_PROGRESS))))
+        .map(owner ->
+            scope.snapshot().views(ControlPlaneDesired.class).stream()
+                .map(ControlPlaneDesired::getMeta)
+                .anyMatch(meta ->
+                    meta.getUid().equals(owner.getUid())
+                        && (meta.getDeletedAt() != null
+                            || meta.getAnnotations().containsKey(EtcdRestore.IN_PROGRESS))))
         .orElse(false);
   }
 
@@ -258,19 +256,18 @@ public final class MachineDeletion {
             ? ChildNames.token(uid, "deprovision", Long.toString(memory.hostReturnedAt()))
             : ChildNames.token(uid, "deprovision");
     Providers.commands(machine.getSpec().infrastructureRef)
-        .ifPresent(
-            topic ->
-                scope.effect(
-                    new Effect.Send(
-                        topic.name(),
-                        DeprovisionMachine.newBuilder()
-                            .setId(id)
-                            .setAct(Acts.of(MachineReason.Deleting, "the Machine is being deleted"))
-                            .setNamespace(machine.getMetadata().getNamespace())
-                            .setCluster(machine.getSpec().clusterName)
-                            .setName(machine.getSpec().infrastructureRef.name)
-                            .setMachineUid(uid)
-                            .build())));
+        .ifPresent(topic ->
+            scope.effect(
+                new Effect.Send(
+                    topic.name(),
+                    DeprovisionMachine.newBuilder()
+                        .setId(id)
+                        .setAct(Acts.of(MachineReason.Deleting, "the Machine is being deleted"))
+                        .setNamespace(machine.getMetadata().getNamespace())
+                        .setCluster(machine.getSpec().clusterName)
+                        .setName(machine.getSpec().infrastructureRef.name)
+                        .setMachineUid(uid)
+                        .build())));
     scope.because(
         Note.of(
             MachineReason.WaitingForInfrastructureDeletion,
@@ -419,7 +416,7 @@ public final class MachineDeletion {
         + String.join(
             ", ",
             Objects.annotations(machine).keySet().stream()
-                .filter((key) -> key.equals(prefix) || key.startsWith(prefix + "/"))
+                .filter(key -> key.equals(prefix) || key.startsWith(prefix + "/"))
                 .sorted()
                 .toList());
   }

@@ -32,58 +32,49 @@ public final class MachineFaults {
         .filter(MachineFaults::isFault)
         .findFirst()
         .or(() -> host.filter(sum -> machine.getStatus().nodeRef != null && !isWait(sum)))
-        .or(
-            () ->
-                unmet(machine, "NodeReady")
-                    .filter(MachineFaults::isFault)
-                    .filter(_ -> summary.node().filter(MachineFaults::isUnreported).isEmpty()))
+        .or(() ->
+            unmet(machine, "NodeReady")
+                .filter(MachineFaults::isFault)
+                .filter(_ -> summary.node().filter(MachineFaults::isUnreported).isEmpty()))
         .or(() -> unmet(machine, "HealthCheckSucceeded"))
         .map(cause -> Fault.of(cause.getReason(), cause.getMessage()))
         .or(() -> findVersionMismatch(machine))
-        .or(
-            () ->
-                host.filter(_ -> MachineConditions.isHostUnserved(machine, summary))
-                    .or(
-                        () ->
-                            bootstrap.filter(
-                                _ -> MachineConditions.isBootstrapUnserved(machine, summary)))
-                    .map(cause -> Fault.of(Fault.KIND_NOT_SERVED, cause.getMessage())));
+        .or(() ->
+            host.filter(_ -> MachineConditions.isHostUnserved(machine, summary))
+                .or(() ->
+                    bootstrap.filter(_ -> MachineConditions.isBootstrapUnserved(machine, summary)))
+                .map(cause -> Fault.of(Fault.KIND_NOT_SERVED, cause.getMessage())));
   }
 
   /** Waiting changes a kubelet's version only where an extension or a cloud upgrades in place. */
   private static Optional<Condition> findVersionMismatch(Machine machine) {
     return unmet(machine, "UpToDate")
-        .filter(
-            _ ->
-                ConditionCause.find(
-                        machine.getStatus().conditions,
-                        "UpToDate",
-                        ConditionCause.Code.KubeletVersionDiffers)
-                    .isPresent())
-        .filter(
-            _ -> ManagedService.findBooting(machine.getSpec().infrastructureRef.kind).isEmpty())
-        .map(
-            _ ->
-                Fault.of(
-                    Fault.VERSION_MISMATCH,
-                    "The Machine's image has kubelet %s, but spec.version is %s"
-                        .formatted(
-                            machine.getStatus().nodeInfo.getKubeletVersion(),
-                            machine.getSpec().version)));
+        .filter(_ ->
+            ConditionCause.find(
+                    machine.getStatus().conditions,
+                    "UpToDate",
+                    ConditionCause.Code.KubeletVersionDiffers)
+                .isPresent())
+        .filter(_ -> ManagedService.findBooting(machine.getSpec().infrastructureRef.kind).isEmpty())
+        .map(_ ->
+            Fault.of(
+                Fault.VERSION_MISMATCH,
+                "The Machine's image has kubelet %s, but spec.version is %s"
+                    .formatted(
+                        machine.getStatus().nodeInfo.getKubeletVersion(),
+                        machine.getSpec().version)));
   }
 
   /** Whether the Machine's fault is a refusal of its host as it is declared. */
   static Optional<Condition> findStall(Machine machine, MachineSummary summary) {
     return unmet(machine, Fault.TYPE)
-        .filter(
-            fault ->
-                fault.getReason().equals("NotSupported")
-                    || summary.host().stream()
-                        .flatMap(host -> host.getConditions().stream())
-                        .anyMatch(
-                            step ->
-                                step.getType().equals(Stalled.TYPE)
-                                    && step.getStatus() == ConditionStatus.TRUE))
+        .filter(fault ->
+            fault.getReason().equals("NotSupported")
+                || summary.host().stream()
+                    .flatMap(host -> host.getConditions().stream())
+                    .anyMatch(step ->
+                        step.getType().equals(Stalled.TYPE)
+                            && step.getStatus() == ConditionStatus.TRUE))
         .map(_ -> Stalled.of(Stalled.MACHINE_REFUSED, ""));
   }
 

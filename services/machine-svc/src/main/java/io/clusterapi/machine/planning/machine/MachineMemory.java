@@ -77,10 +77,8 @@ public record MachineMemory(
   }
 
   MachineMemory discardingBootstrap(Instant now) {
-    return with(
-        next ->
-            next.bootstrapDiscardedAt(now.toEpochMilli())
-                .asked(asked(bootstrapDiscardedAt != 0, now)));
+    return with(next ->
+        next.bootstrapDiscardedAt(now.toEpochMilli()).asked(asked(bootstrapDiscardedAt != 0, now)));
   }
 
   MachineMemory havingWrittenNode(String hash, Instant now) {

@@ -88,16 +88,14 @@ public record MachineSummary(
       return snapshot.views(ControlPlaneDesired.class).stream()
           .filter(controlPlane -> MachineController.isOf(machine, controlPlane))
           .filter(controlPlane -> !controlPlane.getVersion().equals(machine.getSpec().version))
-          .map(
-              controlPlane ->
-                  RolloutReasons.version(machine.getSpec().version, controlPlane.getVersion()))
+          .map(controlPlane ->
+              RolloutReasons.version(machine.getSpec().version, controlPlane.getVersion()))
           .toList();
     }
     return findSet(machine, snapshot)
-        .flatMap(
-            set ->
-                findDeployment(set, snapshot)
-                    .map(deployment -> RolloutReasons.of(deployment, set, snapshot.now())))
+        .flatMap(set ->
+            findDeployment(set, snapshot)
+                .map(deployment -> RolloutReasons.of(deployment, set, snapshot.now())))
         .orElse(List.of());
   }
 

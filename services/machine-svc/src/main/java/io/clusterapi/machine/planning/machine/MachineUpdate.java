@@ -106,19 +106,16 @@ public final class MachineUpdate {
     scope
         .snapshot()
         .view(BootstrapDesired.class, config.kind, config.name)
-        .flatMap(
-            seen ->
-                InPlaceOrder.findOpen(
-                    seen.getMeta().getAnnotations(), Objects.annotations(machine)))
-        .ifPresent(
-            order -> {
-              Objects.setAnnotation(machine, InPlaceOrder.ANNOTATION, order.text());
-              Objects.setAnnotation(machine, InPlaceMarks.IN_PROGRESS, "");
-              scope.because(
-                  new Note(
-                      MachineReason.InPlaceUpdating,
-                      "the control plane is updating the Machine in place"));
-            });
+        .flatMap(seen ->
+            InPlaceOrder.findOpen(seen.getMeta().getAnnotations(), Objects.annotations(machine)))
+        .ifPresent(order -> {
+          Objects.setAnnotation(machine, InPlaceOrder.ANNOTATION, order.text());
+          Objects.setAnnotation(machine, InPlaceMarks.IN_PROGRESS, "");
+          scope.because(
+              new Note(
+                  MachineReason.InPlaceUpdating,
+                  "the control plane is updating the Machine in place"));
+        });
   }
 
   private static Optional<Operation> advance(MachineScope scope) {
@@ -141,27 +138,24 @@ public final class MachineUpdate {
         .flatMap(owner -> scope.snapshot().named(MachineSet.class, owner.getName()))
         .filter(set -> Objects.isControlledBy(machine, set))
         .map(set -> SetMachines.machine(set, 0))
-        .map(
-            fresh ->
-                new Target(
-                    name,
-                    fresh.getSpec().version,
-                    fresh.getSpec().failureDomain == null && ZoneSpread.isAskedBy(fresh)
-                        ? machine.getSpec().failureDomain
-                        : fresh.getSpec().failureDomain,
-                    Objects.annotations(fresh).get(Labels.INFRASTRUCTURE_TEMPLATE),
-                    Objects.annotations(fresh).get(Labels.BOOTSTRAP_TEMPLATE)))
-        .or(
-            () ->
-                InPlaceOrder.find(Objects.annotations(machine))
-                    .map(
-                        order ->
-                            new Target(
-                                name,
-                                order.version(),
-                                machine.getSpec().failureDomain,
-                                order.template(),
-                                null)));
+        .map(fresh ->
+            new Target(
+                name,
+                fresh.getSpec().version,
+                fresh.getSpec().failureDomain == null && ZoneSpread.isAskedBy(fresh)
+                    ? machine.getSpec().failureDomain
+                    : fresh.getSpec().failureDomain,
+                Objects.annotations(fresh).get(Labels.INFRASTRUCTURE_TEMPLATE),
+                Objects.annotations(fresh).get(Labels.BOOTSTRAP_TEMPLATE)))
+        .or(() ->
+            InPlaceOrder.find(Objects.annotations(machine))
+                .map(order ->
+                    new Target(
+                        name,
+                        order.version(),
+                        machine.getSpec().failureDomain,
+                        order.template(),
+                        null)));
   }
 
   private static Operation prepare(Target target, MachineScope scope) {

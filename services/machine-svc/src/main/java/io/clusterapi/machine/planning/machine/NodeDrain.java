@@ -161,11 +161,10 @@ public final class NodeDrain {
       scope.remember(
           scope
               .memory()
-              .with(
-                  next ->
-                      next.drained(true)
-                          .detached(detached)
-                          .restores(RestoreCount.of(scope.snapshot()))));
+              .with(next ->
+                  next.drained(true)
+                      .detached(detached)
+                      .restores(RestoreCount.of(scope.snapshot()))));
       return true;
     }
     MachineSpec.Deletion timeouts = machine.getSpec().deletion;

@@ -130,11 +130,10 @@ public final class NodeSync {
     annotations.put("cluster.x-k8s.io/cluster-namespace", machine.getMetadata().getNamespace());
     annotations.put("cluster.x-k8s.io/machine", machine.getMetadata().getName());
     Optional<OwnerReference> owner = Objects.controller(machine);
-    owner.ifPresent(
-        reference -> {
-          annotations.put(OWNER_KIND, reference.getKind());
-          annotations.put(OWNER_NAME, reference.getName());
-        });
+    owner.ifPresent(reference -> {
+      annotations.put(OWNER_KIND, reference.getKind());
+      annotations.put(OWNER_NAME, reference.getName());
+    });
     annotations.put(LABELS_FROM_MACHINE, String.join(",", labels.keySet()));
     Map<String, String> managed = managedAnnotations(Objects.annotations(machine));
     managed.forEach(annotations::put);
@@ -161,14 +160,13 @@ public final class NodeSync {
         .flatMap(owner -> snapshot.named(MachineSet.class, owner.getName()))
         .flatMap(Objects::controller)
         .flatMap(owner -> snapshot.named(MachineDeployment.class, owner.getName()))
-        .flatMap(
-            deployment ->
-                Deployments.currentSet(
-                    deployment,
-                    snapshot.all(MachineSet.class).stream()
-                        .filter(set -> Objects.isControlledBy(set, deployment))
-                        .toList(),
-                    snapshot.now()))
+        .flatMap(deployment ->
+            Deployments.currentSet(
+                deployment,
+                snapshot.all(MachineSet.class).stream()
+                    .filter(set -> Objects.isControlledBy(set, deployment))
+                    .toList(),
+                snapshot.now()))
         .filter(current -> !Objects.isControlledBy(scope.object(), current))
         .isPresent();
   }
@@ -189,13 +187,12 @@ public final class NodeSync {
 
   private static Map<String, String> ofDomain(Map<String, String> all, Predicate<String> wanted) {
     Map<String, String> managed = new TreeMap<>();
-    all.forEach(
-        (key, value) -> {
-          // A key without a slash is its own domain.
-          if (wanted.test(key.split("/", 2)[0])) {
-            managed.put(key, value);
-          }
-        });
+    all.forEach((key, value) -> {
+      // A key without a slash is its own domain.
+      if (wanted.test(key.split("/", 2)[0])) {
+        managed.put(key, value);
+      }
+    });
     return managed;
   }
 

@@ -30,13 +30,11 @@ public record PoolHost(PoolInstancesObserved pool, PoolInstance instance) {
     ContractVersionedObjectReference reference = machine.getSpec().infrastructureRef;
     return snapshot
         .view(PoolInstancesObserved.class, reference.kind, reference.name)
-        .flatMap(
-            pool ->
-                pool.getInstances().stream()
-                    .filter(
-                        instance -> instance.getProviderId().equals(machine.getSpec().providerID))
-                    .findFirst()
-                    .map(instance -> new PoolHost(pool, instance)));
+        .flatMap(pool ->
+            pool.getInstances().stream()
+                .filter(instance -> instance.getProviderId().equals(machine.getSpec().providerID))
+                .findFirst()
+                .map(instance -> new PoolHost(pool, instance)));
   }
 
   /** The instance in the form of any other host. */
@@ -73,14 +71,12 @@ public record PoolHost(PoolInstancesObserved pool, PoolInstance instance) {
             .filter(wanted -> lacksVersion(machine, wanted, snapshot));
     return otherVersion
         .map(wanted -> RolloutReasons.version(own, wanted))
-        .or(
-            () ->
-                host.filter(found -> found.instance().getOutdated())
-                    .map(
-                        _ ->
-                            "the pool's "
-                                + machine.getSpec().infrastructureRef.kind
-                                + " or bootstrap configuration has changed since this instance was created"))
+        .or(() ->
+            host.filter(found -> found.instance().getOutdated())
+                .map(_ ->
+                    "the pool's "
+                        + machine.getSpec().infrastructureRef.kind
+                        + " or bootstrap configuration has changed since this instance was created"))
         .stream()
         .toList();
   }

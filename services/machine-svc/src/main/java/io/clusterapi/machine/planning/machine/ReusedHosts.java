@@ -30,10 +30,9 @@ public final class ReusedHosts {
         Comparator.<Machine, Claim>comparing(each -> claim(each, snapshot))
             .thenComparing(each -> each.getMetadata().getCreationTimestamp());
     return MachineIndexes.withSameProviderId(machine, snapshot)
-        .filter(
-            other ->
-                !PoolHost.isOfPool(machine)
-                    && !PoolHost.refersTo(other, machine.getSpec().infrastructureRef))
+        .filter(other ->
+            !PoolHost.isOfPool(machine)
+                && !PoolHost.refersTo(other, machine.getSpec().infrastructureRef))
         .filter(other -> claim(other, snapshot) != Claim.NONE && order.compare(other, machine) > 0)
         .max(order);
   }

@@ -68,11 +68,10 @@ public final class ZoneSpread {
             Comparator.comparing((String zone) -> ofSet.getOrDefault(zone, 0))
                 .thenComparing(zone -> -ofDeployment.getOrDefault(zone, 0))
                 .thenComparing(Comparator.naturalOrder()))
-        .ifPresent(
-            zone -> {
-              machine.getSpec().failureDomain = zone;
-              ofSet.merge(zone, 1, Integer::sum);
-            });
+        .ifPresent(zone -> {
+          machine.getSpec().failureDomain = zone;
+          ofSet.merge(zone, 1, Integer::sum);
+        });
     return machine;
   }
 }

@@ -150,9 +150,8 @@ public final class MachinePoolController implements Controller<MachinePool> {
         .flatMap(scope::bootstrap)
         .flatMap(data -> PoolToken.find(data.getMeta().getAnnotations(), data.getDataSecretName()))
         .filter(token -> token.expiresAt().isBefore(scope.now().plus(TIME_TO_JOIN)))
-        .map(
-            _ ->
-                "the MachinePool's bootstrap token has expired or expires soon, and has not been renewed yet");
+        .map(_ ->
+            "the MachinePool's bootstrap token has expired or expires soon, and has not been renewed yet");
   }
 
   /**
@@ -170,9 +169,8 @@ public final class MachinePoolController implements Controller<MachinePool> {
         source.flatMap(found -> currentLaunch(found, scope)).map(found -> addRestart(found, scope));
 
     if (scope.memory().launch() != null || (mayStart && scope.report().isPresent())) {
-      launch.ifPresent(
-          ready ->
-              scope.remember(scope.memory().withLaunch(ready).withSource(source.orElseThrow())));
+      launch.ifPresent(ready ->
+          scope.remember(scope.memory().withLaunch(ready).withSource(source.orElseThrow())));
     }
   }
 
@@ -193,14 +191,11 @@ public final class MachinePoolController implements Controller<MachinePool> {
     return scope
         .bootstrap(source)
         .filter(BootstrapObserved::getDataSecretCreated)
-        .filter(
-            data ->
-                version.equals(
-                    data.getMeta().getAnnotations().getOrDefault(PoolBootstrap.VERSION, version)))
-        .map(
-            data ->
-                new PoolMemory.Launch(
-                    version, data.getDataSecretName(), chooseRevision(data, scope)));
+        .filter(data ->
+            version.equals(
+                data.getMeta().getAnnotations().getOrDefault(PoolBootstrap.VERSION, version)))
+        .map(data ->
+            new PoolMemory.Launch(version, data.getDataSecretName(), chooseRevision(data, scope)));
   }
 
   /** A configuration that was deleted and applied again replaces no instance. */
@@ -235,24 +230,23 @@ public final class MachinePoolController implements Controller<MachinePool> {
     MachinePoolSpec spec = scope.object().getSpec();
     scope
         .group()
-        .ifPresent(
-            group -> {
-              spec.providerIDList =
-                  group.getInstances().isEmpty()
-                      ? null
-                      : group.getInstances().stream()
-                          .map(PoolInstance::getProviderId)
-                          .sorted()
-                          .toList();
-              if (scope.isAutoscaled() && !group.getCapacity().equals(spec.replicas)) {
-                scope.because(
-                    Note.of(
-                        MachineReason.Autoscaled,
-                        "the size of the instance group in the cloud is %d",
-                        group.getCapacity()));
-                spec.replicas = group.getCapacity();
-              }
-            });
+        .ifPresent(group -> {
+          spec.providerIDList =
+              group.getInstances().isEmpty()
+                  ? null
+                  : group.getInstances().stream()
+                      .map(PoolInstance::getProviderId)
+                      .sorted()
+                      .toList();
+          if (scope.isAutoscaled() && !group.getCapacity().equals(spec.replicas)) {
+            scope.because(
+                Note.of(
+                    MachineReason.Autoscaled,
+                    "the size of the instance group in the cloud is %d",
+                    group.getCapacity()));
+            spec.replicas = group.getCapacity();
+          }
+        });
   }
 
   /**
@@ -265,12 +259,11 @@ public final class MachinePoolController implements Controller<MachinePool> {
     if (user.isPresent() || PoolMachines.awaitsSuccessors(machines, scope)) {
       return;
     }
-    machines.forEach(
-        machine ->
-            PoolMachines.delete(
-                machine,
-                new Note(MachineReason.OwnerDeleting, "its MachinePool is being deleted"),
-                scope));
+    machines.forEach(machine ->
+        PoolMachines.delete(
+            machine,
+            new Note(MachineReason.OwnerDeleting, "its MachinePool is being deleted"),
+            scope));
     if (machines.isEmpty() && scope.report().isEmpty() && scope.bootstrap().isEmpty()) {
       Objects.removeFinalizer(scope.object(), Labels.MACHINEPOOL_FINALIZER);
       return;

@@ -46,11 +46,10 @@ final class PoolChecks {
             scope.counted().count(MachineTraits::isAvailable)),
         since ->
             outdated.stream()
-                .anyMatch(
-                    machine ->
-                        !machine.isMarkedForDeletion()
-                            && !Instant.parse(machine.getMetadata().getCreationTimestamp())
-                                .isBefore(since)));
+                .anyMatch(machine ->
+                    !machine.isMarkedForDeletion()
+                        && !Instant.parse(machine.getMetadata().getCreationTimestamp())
+                            .isBefore(since)));
   }
 
   private static boolean canJoin(String version, PoolScope scope) {

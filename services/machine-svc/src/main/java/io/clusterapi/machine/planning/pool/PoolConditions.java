@@ -80,11 +80,10 @@ final class PoolConditions {
             status.conditions,
             Optional.of(Fault.of(Fault.KIND_NOT_SERVED, infrastructure.getMessage()))
                 .filter(_ -> isUnserved(scope))
-                .or(
-                    () ->
-                        Optional.of(infrastructure)
-                            .filter(MachineFaults::isFault)
-                            .map(cause -> Fault.of(cause.getReason(), cause.getMessage())))
+                .or(() ->
+                    Optional.of(infrastructure)
+                        .filter(MachineFaults::isFault)
+                        .map(cause -> Fault.of(cause.getReason(), cause.getMessage())))
                 .or(() -> MachineFaults.among(counted)),
             status.observedGeneration,
             scope.now());
@@ -194,13 +193,12 @@ final class PoolConditions {
     }
     return MachineConditions.findReady(scope.bootstrap().get().getConditions())
         .map(ready -> MachineConditions.mirror(type, ready))
-        .orElseGet(
-            () ->
-                Conditions.of(
-                    type,
-                    hasData(scope),
-                    (hasData(scope) ? MachineReason.Ready : MachineReason.NotReady).name(),
-                    ""));
+        .orElseGet(() ->
+            Conditions.of(
+                type,
+                hasData(scope),
+                (hasData(scope) ? MachineReason.Ready : MachineReason.NotReady).name(),
+                ""));
   }
 
   private static Condition infrastructure(PoolScope scope) {
@@ -263,9 +261,8 @@ final class PoolConditions {
     for (String cause : List.of("BootstrapConfigReady", "InfrastructureReady")) {
       Optional<Condition> unmet =
           Conditions.get(scope.object().getStatus().conditions, cause)
-              .filter(
-                  found ->
-                      !found.getStatus().equals(Conditions.TRUE) && !found.getMessage().isEmpty());
+              .filter(found ->
+                  !found.getStatus().equals(Conditions.TRUE) && !found.getMessage().isEmpty());
       if (!problem.isEmpty() && unmet.isPresent()) {
         problem += "\n* " + cause + ": " + unmet.get().getMessage();
       }

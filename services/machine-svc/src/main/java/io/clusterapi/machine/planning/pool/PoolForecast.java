@@ -29,9 +29,8 @@ public final class PoolForecast implements MachineForecast<MachinePool> {
     List<Machine> machines =
         DeletionOrder.sorted(
             snapshot.all(Machine.class).stream()
-                .filter(
-                    machine ->
-                        Objects.isControlledBy(machine, pool) && !Objects.isDeleting(machine))
+                .filter(machine ->
+                    Objects.isControlledBy(machine, pool) && !Objects.isDeleting(machine))
                 .toList(),
             "Oldest",
             snapshot.now());

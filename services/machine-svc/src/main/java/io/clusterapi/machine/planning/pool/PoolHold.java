@@ -81,13 +81,12 @@ final class PoolHold {
     Condition shown = gate.show(rollingOut);
     findHeldSource()
         .filter(_ -> gate.isHeld() && gate.isStopped())
-        .ifPresent(
-            source ->
-                shown.setMessage(
-                    shown.getMessage()
-                        + ("\nScaling and remediation still need %s %s: do not delete it, or apply it again if you"
-                                + " have deleted it")
-                            .formatted(source.kind(), source.name())));
+        .ifPresent(source ->
+            shown.setMessage(
+                shown.getMessage()
+                    + ("\nScaling and remediation still need %s %s: do not delete it, or apply it again if you"
+                            + " have deleted it")
+                        .formatted(source.kind(), source.name())));
     return shown;
   }
 
@@ -167,14 +166,13 @@ final class PoolHold {
             isUpgradeDue() ? scope.template().version : null,
             null,
             rotated == 0 ? null : new RolloutGate.Rotated(rotated, false))
-        .at(
-            () ->
-                PoolChecks.locate(
-                    scope,
-                    machines,
-                    refresh.addOutdated(findOutdated(), machines),
-                    isCloudReplacing(),
-                    rotated > 0 || refresh.isOrdered()))
+        .at(() ->
+            PoolChecks.locate(
+                scope,
+                machines,
+                refresh.addOutdated(findOutdated(), machines),
+                isCloudReplacing(),
+                rotated > 0 || refresh.isOrdered()))
         .withRefresh(refresh.facts(machines, available));
   }
 
@@ -212,9 +210,8 @@ final class PoolHold {
     Set<String> ids = outdatedIds();
     return (int)
         machines.stream()
-            .filter(
-                machine ->
-                    ids.contains(machine.getSpec().providerID) && isFromBefore(machine, time))
+            .filter(machine ->
+                ids.contains(machine.getSpec().providerID) && isFromBefore(machine, time))
             .count();
   }
 
@@ -248,9 +245,8 @@ final class PoolHold {
   private Set<String> outdatedIds() {
     return scope
         .group()
-        .filter(
-            group ->
-                group.getCloudReplaces() || group.getMaxSurge() + group.getMaxUnavailable() > 0)
+        .filter(group ->
+            group.getCloudReplaces() || group.getMaxSurge() + group.getMaxUnavailable() > 0)
         .stream()
         .flatMap(group -> group.getInstances().stream())
         .filter(PoolInstance::getOutdated)

@@ -249,10 +249,9 @@ public final class PoolMachines {
     scope
         .snapshot()
         .view(PoolInstancesObserved.class, infrastructure.kind, infrastructure.name)
-        .filter(
-            report ->
-                report.getMeta().getOwners().stream()
-                    .noneMatch(owner -> owner.getName().equals(scope.name())))
+        .filter(report ->
+            report.getMeta().getOwners().stream()
+                .noneMatch(owner -> owner.getName().equals(scope.name())))
         .ifPresent(report -> report.getInstances().forEach(one -> open.add(one.getProviderId())));
     if (open.isEmpty()) {
       return false;

@@ -27,10 +27,8 @@ final class PoolRefresh {
     this.group =
         scope
             .group()
-            .filter(
-                found ->
-                    !found.getCloudReplaces()
-                        && found.getMaxSurge() + found.getMaxUnavailable() > 0);
+            .filter(found ->
+                !found.getCloudReplaces() && found.getMaxSurge() + found.getMaxUnavailable() > 0);
     this.start = RefreshStart.of(scope.object()).filter(_ -> group.isPresent());
   }
 

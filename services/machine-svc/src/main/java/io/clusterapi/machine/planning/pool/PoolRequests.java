@@ -31,13 +31,12 @@ public final class PoolRequests implements ClusterPlanner {
     return snapshot.views(PoolInstancesDesired.class).stream()
         .map(PoolInstancesDesired::getMeta)
         .filter(pool -> snapshot.named(MachinePool.class, pool.getName()).isEmpty())
-        .<Effect>map(
-            pool ->
-                new Effect.Retract(
-                    Topics.POOLINSTANCES_DESIRED.name(),
-                    PoolInstancesDesired.class,
-                    pool.getKind(),
-                    pool.getName()))
+        .<Effect>map(pool ->
+            new Effect.Retract(
+                Topics.POOLINSTANCES_DESIRED.name(),
+                PoolInstancesDesired.class,
+                pool.getKind(),
+                pool.getName()))
         .toList();
   }
 

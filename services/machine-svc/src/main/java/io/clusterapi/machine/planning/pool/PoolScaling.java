@@ -52,16 +52,14 @@ final class PoolScaling {
     this.failing = failing;
     scope
         .group()
-        .filter(
-            group ->
-                !group.getCloudReplaces()
-                    && group.getMaxSurge() + group.getMaxUnavailable() > 0
-                    && failing.isEmpty())
-        .ifPresent(
-            group ->
-                group.getInstances().stream()
-                    .filter(PoolInstance::getOutdated)
-                    .forEach(instance -> outdated.add(instance.getProviderId())));
+        .filter(group ->
+            !group.getCloudReplaces()
+                && group.getMaxSurge() + group.getMaxUnavailable() > 0
+                && failing.isEmpty())
+        .ifPresent(group ->
+            group.getInstances().stream()
+                .filter(PoolInstance::getOutdated)
+                .forEach(instance -> outdated.add(instance.getProviderId())));
     if (failing.isEmpty()) {
       listed.stream()
           .filter(new PoolRefresh(scope)::outdates)
@@ -150,14 +148,13 @@ final class PoolScaling {
     DeletionOrder.sorted(old, newestFirst ? "Newest" : "Oldest", scope.now()).stream()
         .sorted(Comparator.comparing(DeletionOrder::isAvailable))
         .limit(room)
-        .forEach(
-            machine ->
-                delete(
-                    machine,
-                    Note.of(
-                        MachineReason.RollingOut,
-                        "MachinePool %s replaces the outdated instance",
-                        scope.name())));
+        .forEach(machine ->
+            delete(
+                machine,
+                Note.of(
+                    MachineReason.RollingOut,
+                    "MachinePool %s replaces the outdated instance",
+                    scope.name())));
   }
 
   /**
@@ -199,11 +196,10 @@ final class PoolScaling {
       batch
           .limit()
           .filter(MachineBatch.Limit::countsOtherSets)
-          .ifPresent(
-              limit -> {
-                blocked.add(limit.message());
-                scope.wakeAfter(MachineBatch.RECHECK);
-              });
+          .ifPresent(limit -> {
+            blocked.add(limit.message());
+            scope.wakeAfter(MachineBatch.RECHECK);
+          });
     }
     scope.remember(scope.memory().withCapacity(capacity));
     return blocked;

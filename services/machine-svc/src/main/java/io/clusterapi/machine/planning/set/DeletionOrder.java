@@ -39,13 +39,12 @@ public final class DeletionOrder {
             .thenComparing(Ranked::available);
     List<Ranked> all =
         machines.stream()
-            .map(
-                machine ->
-                    new Ranked(
-                        machine,
-                        priority(machine, order, now),
-                        isAvailable(machine),
-                        machine.getMetadata().getName()))
+            .map(machine ->
+                new Ranked(
+                    machine,
+                    priority(machine, order, now),
+                    isAvailable(machine),
+                    machine.getMetadata().getName()))
             .sorted(byNeed.thenComparing(Ranked::name))
             .toList();
     // How many Machines a zone still has when it is this Machine's turn.

@@ -130,11 +130,10 @@ public final class MachineSetController implements Controller<MachineSet> {
     Machines all = Machines.of(scope.snapshot());
     List<Machine> adopted =
         all
-            .where(
-                machine ->
-                    adopts
-                        && !machine.isControlPlane()
-                        && Adoption.canAdopt(set, set.getSpec().selector, machine))
+            .where(machine ->
+                adopts
+                    && !machine.isControlPlane()
+                    && Adoption.canAdopt(set, set.getSpec().selector, machine))
             .list()
             .stream()
             .map(machine -> Adoption.adoptedCopy(machine, set, Machine.class))
@@ -181,13 +180,9 @@ public final class MachineSetController implements Controller<MachineSet> {
     machines
         .staying()
         .list()
-        .forEach(
-            machine ->
-                deleteMachine(
-                    machine,
-                    MachineReason.OwnerDeleting,
-                    "its MachineSet is being deleted",
-                    scope));
+        .forEach(machine ->
+            deleteMachine(
+                machine, MachineReason.OwnerDeleting, "its MachineSet is being deleted", scope));
   }
 
   /**

@@ -80,10 +80,8 @@ public final class PreflightChecks {
       ControlPlaneDesired controlPlane, MachineSet set, Obstacles obstacles) {
     boolean ahead = controlPlane.getVersion().equals(set.getSpec().template.spec.version);
     return Optional.ofNullable(obstacles.controlPlane().heldAt())
-        .or(
-            () ->
-                RolloutReport.of(controlPlane.getMeta().getAnnotations())
-                    .map(RolloutReport::heldAt))
+        .or(() ->
+            RolloutReport.of(controlPlane.getMeta().getAnnotations()).map(RolloutReport::heldAt))
         .filter(_ -> !ahead || obstacles.admit(Activity.Upgrade));
   }
 
@@ -119,10 +117,9 @@ public final class PreflightChecks {
           ClusterSummary.of(snapshot).filter(ClusterSummary::controlPlaneInitialized).isPresent();
       return initialized
           ? findManagedUpgrade(controlPlane, snapshot)
-              .map(
-                  running ->
-                      "%s is upgrading to %s, and still runs %s"
-                          .formatted(name, controlPlane.getVersion(), running))
+              .map(running ->
+                  "%s is upgrading to %s, and still runs %s"
+                      .formatted(name, controlPlane.getVersion(), running))
           : Optional.of(name + " is provisioning");
     }
     List<Machine> machines = Machines.of(snapshot).where(MachineTraits::isControlPlane).list();
@@ -134,14 +131,13 @@ public final class PreflightChecks {
         .filter(machine -> !runningVersion(machine).equals(controlPlane.getVersion()))
         .min(Comparator.comparing(machine -> machine.getMetadata().getName()))
         .filter(_ -> !held)
-        .map(
-            machine ->
-                "%s is upgrading to %s, and its Machine %s still runs %s"
-                    .formatted(
-                        name,
-                        controlPlane.getVersion(),
-                        machine.getMetadata().getName(),
-                        runningVersion(machine)));
+        .map(machine ->
+            "%s is upgrading to %s, and its Machine %s still runs %s"
+                .formatted(
+                    name,
+                    controlPlane.getVersion(),
+                    machine.getMetadata().getName(),
+                    runningVersion(machine)));
   }
 
   /** In an update in place, the spec is ahead of the host. */
@@ -168,26 +164,24 @@ public final class PreflightChecks {
             controlPlane.getMeta().getKind(),
             controlPlane.getMeta().getName())
         .map(ControlPlaneObserved::getVersion)
-        .filter(
-            running ->
-                declared != null
-                    && Semver.coerce(running) != null
-                    && (controlPlane.getReplicas() == 0
-                        ? Semver.coerce(running).getMinor() < declared.getMinor()
-                        : Semver.coerce(running).isLowerThan(declared)));
+        .filter(running ->
+            declared != null
+                && Semver.coerce(running) != null
+                && (controlPlane.getReplicas() == 0
+                    ? Semver.coerce(running).getMinor() < declared.getMinor()
+                    : Semver.coerce(running).isLowerThan(declared)));
   }
 
   /** Kubernetes supports no kubelet that is newer than its API server, or much older. */
   private static Optional<String> kubeletSkew(MachineSet set, ControlPlaneDesired controlPlane) {
     return minorsBehind(set, controlPlane)
         .filter(behind -> behind < 0 || behind > KubeletVersions.MAX_SKEW)
-        .map(
-            behind ->
-                "version %s is %s the control plane's version %s"
-                    .formatted(
-                        set.getSpec().template.spec.version,
-                        behind < 0 ? "newer than" : "more than 3 minor versions older than",
-                        controlPlane.getVersion()));
+        .map(behind ->
+            "version %s is %s the control plane's version %s"
+                .formatted(
+                    set.getSpec().template.spec.version,
+                    behind < 0 ? "newer than" : "more than 3 minor versions older than",
+                    controlPlane.getVersion()));
   }
 
   /** kubeadm joins control planes of its own minor version only. */
@@ -196,11 +190,10 @@ public final class PreflightChecks {
     return minorsBehind(set, controlPlane)
         .filter(behind -> behind != 0)
         .filter(_ -> bootstrap != null && bootstrap.kind.startsWith("KubeadmConfig"))
-        .map(
-            _ ->
-                ("a worker that uses kubeadm %s cannot join a control plane of version %s: the minor"
-                        + " versions must match")
-                    .formatted(set.getSpec().template.spec.version, controlPlane.getVersion()));
+        .map(_ ->
+            ("a worker that uses kubeadm %s cannot join a control plane of version %s: the minor"
+                    + " versions must match")
+                .formatted(set.getSpec().template.spec.version, controlPlane.getVersion()));
   }
 
   /**
@@ -213,11 +206,10 @@ public final class PreflightChecks {
         .map(_ -> set.getSpec().template.spec.version)
         .filter(version -> !version.equals(controlPlane.getVersion()))
         .filter(_ -> !RolloutGate.isWaiting(snapshot))
-        .map(
-            version ->
-                ("version %s differs from the control plane's version %s; the Cluster's topology must"
-                        + " upgrade these workers first")
-                    .formatted(version, controlPlane.getVersion()));
+        .map(version ->
+            ("version %s differs from the control plane's version %s; the Cluster's topology must"
+                    + " upgrade these workers first")
+                .formatted(version, controlPlane.getVersion()));
   }
 
   /** How many minor versions the set is behind its control plane; empty if it has no version. */

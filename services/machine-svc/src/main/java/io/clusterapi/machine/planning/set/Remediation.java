@@ -57,9 +57,8 @@ public final class Remediation {
         machines.stream()
             .filter(machine -> isMarked(machine) && !Objects.isDeleting(machine))
             .sorted(
-                Comparator.comparing(
-                        (Machine machine) ->
-                            !Objects.annotations(machine).containsKey(Labels.REMEDIATE))
+                Comparator.comparing((Machine machine) ->
+                        !Objects.annotations(machine).containsKey(Labels.REMEDIATE))
                     .thenComparing(
                         machine -> machine.getMetadata().getCreationTimestamp(),
                         Comparator.reverseOrder())
@@ -75,30 +74,29 @@ public final class Remediation {
             .filter(owner -> Objects.isControlledBy(set, owner));
     Optional<MachineSet> successor = deployment.map(this::findSuccessor).orElse(Optional.of(set));
     if (successor.isEmpty()) {
-      marked.forEach(
-          machine ->
-              setOwnerRemediated(
-                  machine,
-                  MachineReason.CannotBeRemediated,
-                  "Machine won't be remediated because it is pending removal due to rollout",
-                  scope));
+      marked.forEach(machine ->
+          setOwnerRemediated(
+              machine,
+              MachineReason.CannotBeRemediated,
+              "Machine won't be remediated because it is pending removal due to rollout",
+              scope));
       return;
     }
     int room = freeSlots(deployment, ofSet);
     List<Machine> next = marked.subList(0, Math.min(room, marked.size()));
     marked
         .subList(next.size(), marked.size())
-        .forEach(
-            machine ->
-                setOwnerRemediated(
-                    machine,
-                    MachineReason.RemediationDeferred,
-                    "Waiting because there are already too many remediations in progress"
-                        + " (spec.remediation.maxInFlight is "
-                        + deployment.orElseThrow().getSpec().remediation.maxInFlight.getValue()
-                        + ")",
-                    scope));
-    List<String> blocked = next.isEmpty() ? List.of() : findObstacles(successor.get(), next.getFirst());
+        .forEach(machine ->
+            setOwnerRemediated(
+                machine,
+                MachineReason.RemediationDeferred,
+                "Waiting because there are already too many remediations in progress"
+                    + " (spec.remediation.maxInFlight is "
+                    + deployment.orElseThrow().getSpec().remediation.maxInFlight.getValue()
+                    + ")",
+                scope));
+    List<String> blocked =
+        next.isEmpty() ? List.of() : findObstacles(successor.get(), next.getFirst());
     for (Machine machine : next) {
       if (blocked.isEmpty()) {
         replace(machine, scope);
@@ -147,11 +145,10 @@ public final class Remediation {
       return Integer.MAX_VALUE;
     }
     long inFlight =
-        machines.count(
-            machine ->
-                machine.deleting()
-                    && Conditions.reason(machine.conditions(), OWNER_REMEDIATED)
-                        .equals(MachineReason.MachineDeleting.name()));
+        machines.count(machine ->
+            machine.deleting()
+                && Conditions.reason(machine.conditions(), OWNER_REMEDIATED)
+                    .equals(MachineReason.MachineDeleting.name()));
     int replicas = Deployments.replicas(deployment.orElseThrow());
     return (int) Math.max(0, Amounts.resolve(maxInFlight, replicas, true) - inFlight);
   }

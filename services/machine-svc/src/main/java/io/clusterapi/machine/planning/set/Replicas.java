@@ -47,13 +47,12 @@ public record Replicas(int total, int ready, int available, int upToDate) {
       return null;
     }
     List<StatusVersion> list = new ArrayList<>();
-    versions.forEach(
-        (version, replicas) -> {
-          StatusVersion row = new StatusVersion();
-          row.version = version;
-          row.replicas = replicas;
-          list.add(row);
-        });
+    versions.forEach((version, replicas) -> {
+      StatusVersion row = new StatusVersion();
+      row.version = version;
+      row.replicas = replicas;
+      list.add(row);
+    });
     return list;
   }
 }

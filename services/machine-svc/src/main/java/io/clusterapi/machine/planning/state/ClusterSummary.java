@@ -29,20 +29,19 @@ public record ClusterSummary(
   public static Optional<ClusterSummary> of(ClusterSnapshot snapshot) {
     return snapshot
         .view(ClusterDesired.class)
-        .map(
-            desired -> {
-              Optional<ClusterObserved> observed =
-                  snapshot
-                      .view(ClusterObserved.class)
-                      .filter(seen -> seen.getMeta().getUid().equals(desired.getMeta().getUid()));
-              return new ClusterSummary(
-                  desired.getMeta().getUid(),
-                  Obstacles.isDeleting(snapshot),
-                  observed.map(ClusterObserved::getDeletionStage).orElse(DeletionStage.NONE),
-                  observed.map(ClusterObserved::getInfrastructureProvisioned).orElse(false),
-                  observed.map(ClusterObserved::getControlPlaneInitialized).orElse(false),
-                  desired.getMeta().getLabels().containsKey(Labels.TOPOLOGY_OWNED));
-            });
+        .map(desired -> {
+          Optional<ClusterObserved> observed =
+              snapshot
+                  .view(ClusterObserved.class)
+                  .filter(seen -> seen.getMeta().getUid().equals(desired.getMeta().getUid()));
+          return new ClusterSummary(
+              desired.getMeta().getUid(),
+              Obstacles.isDeleting(snapshot),
+              observed.map(ClusterObserved::getDeletionStage).orElse(DeletionStage.NONE),
+              observed.map(ClusterObserved::getInfrastructureProvisioned).orElse(false),
+              observed.map(ClusterObserved::getControlPlaneInitialized).orElse(false),
+              desired.getMeta().getLabels().containsKey(Labels.TOPOLOGY_OWNED));
+        });
   }
 
   /** Whether a record of the Cluster or of its control plane is gone. */

@@ -33,11 +33,8 @@ public final class Deployments {
             .toList();
     List<MachineSet> renewed =
         equal.stream()
-            .filter(
-                set ->
-                    rolloutAfter(deployment, now)
-                        .filter(time -> created(set).isBefore(time))
-                        .isEmpty())
+            .filter(set ->
+                rolloutAfter(deployment, now).filter(time -> created(set).isBefore(time)).isEmpty())
             .toList();
     // A set that is newer than that time proves that the time has passed, even if the clock was set
     // back.
@@ -120,13 +117,12 @@ public final class Deployments {
   /** Whether the deployment has reported that its edit, a rotation or a refresh is held. */
   public static boolean isHeld(MachineDeployment deployment) {
     return RolloutReport.of(Objects.annotations(deployment))
-            .filter(
-                report ->
-                    report.state() == RolloutReport.State.Held
-                        || (report.refresh() != null
-                            && report.refresh().state() == RolloutReport.State.Held)
-                        || (report.rotation() != null
-                            && report.rotation().state() == RolloutReport.State.Held))
+            .filter(report ->
+                report.state() == RolloutReport.State.Held
+                    || (report.refresh() != null
+                        && report.refresh().state() == RolloutReport.State.Held)
+                    || (report.rotation() != null
+                        && report.rotation().state() == RolloutReport.State.Held))
             .isPresent()
         || Checkpoint.of(Objects.annotations(deployment)).isPresent();
   }

@@ -143,16 +143,15 @@ public final class Objects {
   /** A template named by an annotation, {@code Kind.group/name}. */
   public static Optional<Reference> template(HasMetadata object, String annotation) {
     return annotation(object, annotation)
-        .map(
-            text -> {
-              int slash = text.indexOf('/');
-              int dot = text.indexOf('.');
-              return Reference.newBuilder()
-                  .setKind(text.substring(0, dot))
-                  .setApiGroup(text.substring(dot + 1, slash))
-                  .setName(text.substring(slash + 1))
-                  .build();
-            });
+        .map(text -> {
+          int slash = text.indexOf('/');
+          int dot = text.indexOf('.');
+          return Reference.newBuilder()
+              .setKind(text.substring(0, dot))
+              .setApiGroup(text.substring(dot + 1, slash))
+              .setName(text.substring(slash + 1))
+              .build();
+        });
   }
 
   public static String templateText(String kind, String apiGroup, String name) {

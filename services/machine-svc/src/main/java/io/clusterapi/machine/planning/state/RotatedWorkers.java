@@ -30,13 +30,11 @@ public final class RotatedWorkers {
     snapshot.views(ControlPlaneDesired.class).stream()
         .filter(controlPlane -> findNewer(owner, controlPlane).isPresent())
         .findFirst()
-        .ifPresent(
-            controlPlane ->
-                Stream.of(CredentialRotation.WORKERS_AFTER, RolloutAnnotations.ROTATION)
-                    .forEach(
-                        key ->
-                            Objects.setAnnotation(
-                                owner, key, controlPlane.getMeta().getAnnotations().get(key))));
+        .ifPresent(controlPlane ->
+            Stream.of(CredentialRotation.WORKERS_AFTER, RolloutAnnotations.ROTATION)
+                .forEach(key ->
+                    Objects.setAnnotation(
+                        owner, key, controlPlane.getMeta().getAnnotations().get(key))));
   }
 
   /** The time, if its rotation is a change of its own. Otherwise the time counts as a restart. */
@@ -54,10 +52,9 @@ public final class RotatedWorkers {
   /** Whether a Machine has yet to report that the rotation outdates it. */
   public static boolean outdates(MachineDeployment deployment, Machine machine) {
     return find(deployment)
-            .filter(
-                time ->
-                    Instant.parse(machine.getMetadata().getCreationTimestamp())
-                        .isBefore(Deployments.toInstant(time)))
+            .filter(time ->
+                Instant.parse(machine.getMetadata().getCreationTimestamp())
+                    .isBefore(Deployments.toInstant(time)))
             .isPresent()
         && machine.getStatus() != null
         && ConditionCause.find(

@@ -22,11 +22,10 @@ final class OldestMachine {
     snapshot.groups(BY_HOUR).entrySet().stream()
         .min(Map.Entry.comparingByKey())
         .map(group -> group.getValue().getFirst().getMetadata())
-        .ifPresent(
-            oldest ->
-                annotations.put(
-                    ClusterFreshness.OLDEST_MACHINE,
-                    oldest.getCreationTimestamp() + " " + oldest.getName()));
+        .ifPresent(oldest ->
+            annotations.put(
+                ClusterFreshness.OLDEST_MACHINE,
+                oldest.getCreationTimestamp() + " " + oldest.getName()));
     return annotations;
   }
 

@@ -77,14 +77,13 @@ public final class WorkersSummary implements ClusterPlanner {
     Optional<WorkersObserved> before = snapshot.view(WorkersObserved.class);
     if (cluster.isEmpty()) {
       return before
-          .<List<Effect>>map(
-              summary ->
-                  List.of(
-                      new Effect.Retract(
-                          Topics.WORKERS_OBSERVED.name(),
-                          WorkersObserved.class,
-                          "Cluster",
-                          summary.getMeta().getName())))
+          .<List<Effect>>map(summary ->
+              List.of(
+                  new Effect.Retract(
+                      Topics.WORKERS_OBSERVED.name(),
+                      WorkersObserved.class,
+                      "Cluster",
+                      summary.getMeta().getName())))
           .orElse(List.of());
     }
     return List.of(
@@ -270,19 +269,16 @@ public final class WorkersSummary implements ClusterPlanner {
   /** A pool can fail although all its Machines work. */
   private static Optional<Condition> findOwnFault(List<Source> owners) {
     return owners.stream()
-        .flatMap(
-            owner ->
-                Conditions.get(owner.conditions(), Fault.TYPE)
-                    .filter(
-                        fault ->
-                            !List.of(Fault.MACHINE_HAS_FAULT, Fault.KIND_NOT_SERVED)
-                                .contains(fault.getReason()))
-                    .map(
-                        fault ->
-                            Fault.of(
-                                Fault.CLOUD_HAS_FAULT,
-                                owner.kind() + " " + owner.name() + ": " + fault.getMessage()))
-                    .stream())
+        .flatMap(owner ->
+            Conditions.get(owner.conditions(), Fault.TYPE)
+                .filter(fault ->
+                    !List.of(Fault.MACHINE_HAS_FAULT, Fault.KIND_NOT_SERVED)
+                        .contains(fault.getReason()))
+                .map(fault ->
+                    Fault.of(
+                        Fault.CLOUD_HAS_FAULT,
+                        owner.kind() + " " + owner.name() + ": " + fault.getMessage()))
+                .stream())
         .findFirst();
   }
 
@@ -326,21 +322,20 @@ public final class WorkersSummary implements ClusterPlanner {
   /** Earlier conditions, so that their transition times are kept. */
   private static List<Condition> previousConditions(WorkersObserved before) {
     return before.getConditions().stream()
-        .map(
-            condition -> {
-              Condition copy =
-                  Conditions.of(
-                      condition.getType(),
-                      switch (condition.getStatus()) {
-                        case TRUE -> Conditions.TRUE;
-                        case FALSE -> Conditions.FALSE;
-                        case UNKNOWN -> Conditions.UNKNOWN;
-                      },
-                      condition.getReason(),
-                      condition.getMessage());
-              copy.setLastTransitionTime(condition.getLastTransitionTime().toString());
-              return copy;
-            })
+        .map(condition -> {
+          Condition copy =
+              Conditions.of(
+                  condition.getType(),
+                  switch (condition.getStatus()) {
+                    case TRUE -> Conditions.TRUE;
+                    case FALSE -> Conditions.FALSE;
+                    case UNKNOWN -> Conditions.UNKNOWN;
+                  },
+                  condition.getReason(),
+                  condition.getMessage());
+          copy.setLastTransitionTime(condition.getLastTransitionTime().toString());
+          return copy;
+        })
         .toList();
   }
 

@@ -174,22 +174,20 @@ class DeploymentHoldTest {
     taint.effect = "NoSchedule";
     taint.propagation = "Always";
 
-    edit(
-        spec -> {
-          spec.template.metadata.labels.put("team", "a");
-          spec.template.metadata.annotations = Map.of(hook, "x");
-          spec.template.spec.taints = List.of(taint);
-        });
+    edit(spec -> {
+      spec.template.metadata.labels.put("team", "a");
+      spec.template.metadata.annotations = Map.of(hook, "x");
+      spec.template.spec.taints = List.of(taint);
+    });
     world.reactUntilQuiet();
 
     assertThat(versions()).containsExactly(OLD, OLD, OLD);
     assertThat(world.machines())
-        .allSatisfy(
-            machine -> {
-              assertThat(Objects.labels(machine)).containsEntry("team", "a");
-              assertThat(Objects.annotations(machine)).containsKey(hook);
-              assertThat(machine.getSpec().taints).hasSize(1);
-            });
+        .allSatisfy(machine -> {
+          assertThat(Objects.labels(machine)).containsEntry("team", "a");
+          assertThat(Objects.annotations(machine)).containsKey(hook);
+          assertThat(machine.getSpec().taints).hasSize(1);
+        });
   }
 
   @Test

@@ -57,10 +57,9 @@ class DeploymentRefreshTest {
   void aClosedOrderOnlyMarksTheMachinesUntilItIsWithdrawn() {
     order("r1", false);
     assertThat(world.machines())
-        .allMatch(
-            machine ->
-                Conditions.message(machine.getStatus().conditions, "UpToDate")
-                    .contains(MachineRefresh.OUTDATED));
+        .allMatch(machine ->
+            Conditions.message(machine.getStatus().conditions, "UpToDate")
+                .contains(MachineRefresh.OUTDATED));
 
     publish(MachineRefresh.IDLE);
     assertThat(names()).isEqualTo(first);

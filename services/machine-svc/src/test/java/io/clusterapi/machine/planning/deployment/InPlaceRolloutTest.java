@@ -450,14 +450,13 @@ class InPlaceRolloutTest {
     assertThat(world.cluster.operations(world.deployment().getMetadata().getUid())).isEmpty();
     assertThat(world.machines())
         .hasSize(replicas)
-        .allSatisfy(
-            machine -> {
-              assertThat(Objects.annotations(machine).get(Labels.BOOTSTRAP_TEMPLATE))
-                  .endsWith("/" + template);
-              assertThat(Objects.labels(machine))
-                  .containsAllEntriesOf(world.sets().getFirst().getSpec().selector.getMatchLabels());
-              assertThat(world.cluster.operations(machine.getMetadata().getUid())).isEmpty();
-            });
+        .allSatisfy(machine -> {
+          assertThat(Objects.annotations(machine).get(Labels.BOOTSTRAP_TEMPLATE))
+              .endsWith("/" + template);
+          assertThat(Objects.labels(machine))
+              .containsAllEntriesOf(world.sets().getFirst().getSpec().selector.getMatchLabels());
+          assertThat(world.cluster.operations(machine.getMetadata().getUid())).isEmpty();
+        });
   }
 
   private Machine updating() {

@@ -114,10 +114,9 @@ final class RolloutRun {
   /** Machines there are, and those that sets are still to make. */
   private int total() {
     return world.sets().stream()
-        .mapToInt(
-            set ->
-                Math.max(
-                    Objects.isDeleting(set) ? 0 : MachineSetController.desired(set), existing(set)))
+        .mapToInt(set ->
+            Math.max(
+                Objects.isDeleting(set) ? 0 : MachineSetController.desired(set), existing(set)))
         .sum();
   }
 

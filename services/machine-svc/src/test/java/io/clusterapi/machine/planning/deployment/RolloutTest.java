@@ -52,11 +52,10 @@ class RolloutTest {
     world.reconcile();
     assertThat(world.sets())
         .singleElement()
-        .satisfies(
-            set -> {
-              assertThat(set.getSpec().replicas).isEqualTo(3);
-              assertThat(set.getMetadata().getAnnotations()).containsEntry(Labels.REVISION, "1");
-            });
+        .satisfies(set -> {
+          assertThat(set.getSpec().replicas).isEqualTo(3);
+          assertThat(set.getMetadata().getAnnotations()).containsEntry(Labels.REVISION, "1");
+        });
     assertThat(world.machines()).hasSize(3);
     world.settle();
     MachineDeployment md = world.deployment();
@@ -121,20 +120,18 @@ class RolloutTest {
     world.settle();
     assertThat(world.sets())
         .singleElement()
-        .satisfies(
-            set -> {
-              assertThat(set.getSpec().template.metadata.labels).containsEntry("team", "a");
-              assertThat(set.getSpec().template.spec.minReadySeconds).isEqualTo(5);
-            });
+        .satisfies(set -> {
+          assertThat(set.getSpec().template.metadata.labels).containsEntry("team", "a");
+          assertThat(set.getSpec().template.spec.minReadySeconds).isEqualTo(5);
+        });
     assertThat(world.machines())
         .extracting(m -> m.getMetadata().getUid())
         .containsExactlyElementsOf(before);
     assertThat(world.machines())
-        .allSatisfy(
-            machine -> {
-              assertThat(machine.getMetadata().getLabels()).containsEntry("team", "a");
-              assertThat(machine.getSpec().minReadySeconds).isEqualTo(5);
-            });
+        .allSatisfy(machine -> {
+          assertThat(machine.getMetadata().getLabels()).containsEntry("team", "a");
+          assertThat(machine.getSpec().minReadySeconds).isEqualTo(5);
+        });
   }
 
   /** A Pod that cannot be evicted holds up a scale down; the user gives the drain a timeout. */
@@ -205,10 +202,9 @@ class RolloutTest {
           String step =
               world.sets().stream()
                   .sorted(Comparator.comparing(set -> !set.getMetadata().getName().equals(old)))
-                  .map(
-                      set ->
-                          (set.getMetadata().getName().equals(old) ? "old " : "new ")
-                              + set.getSpec().replicas)
+                  .map(set ->
+                      (set.getMetadata().getName().equals(old) ? "old " : "new ")
+                          + set.getSpec().replicas)
                   .collect(Collectors.joining(", "));
           if (steps.isEmpty() || !steps.getLast().equals(step)) {
             steps.add(step);

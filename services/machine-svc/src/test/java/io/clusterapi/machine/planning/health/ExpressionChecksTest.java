@@ -161,8 +161,7 @@ class ExpressionChecksTest {
       Fact ready = new Fact("True", Optional.of(""), Optional.of(since));
       ExpressionChecks.Verdict verdict =
           checks.judge(
-              new ConditionFacts(
-                  _ -> Optional.empty(), Optional.of(_ -> Optional.of(ready))));
+              new ConditionFacts(_ -> Optional.empty(), Optional.of(_ -> Optional.of(ready))));
 
       assertThat(verdict.problem()).isEmpty();
       assertThat(verdict.messages().isEmpty()).isEqualTo(age >= 3600);

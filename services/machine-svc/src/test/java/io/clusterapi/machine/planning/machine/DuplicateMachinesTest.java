@@ -124,10 +124,9 @@ class DuplicateMachinesTest {
 
   private void assertNothingWasTakenDown() {
     assertThat(world.story)
-        .noneMatch(
-            line ->
-                line.endsWith(NodeDrain.PODS)
-                    || line.endsWith(MachineDeletion.DELETE_NODE)
-                    || line.startsWith("deprovision"));
+        .noneMatch(line ->
+            line.endsWith(NodeDrain.PODS)
+                || line.endsWith(MachineDeletion.DELETE_NODE)
+                || line.startsWith("deprovision"));
   }
 }

@@ -39,12 +39,11 @@ class MachineControllerTest extends MachineFixture {
     Reconciliation second = world.cluster.reconcile();
     assertThat(second.sent(ProvisionMachine.class))
         .singleElement()
-        .satisfies(
-            command -> {
-              assertThat(command.getDataSecretName()).isEqualTo("m");
-              assertThat(command.getTemplate().getName()).isEqualTo("workers");
-              assertThat(command.getControlPlane()).isFalse();
-            });
+        .satisfies(command -> {
+          assertThat(command.getDataSecretName()).isEqualTo("m");
+          assertThat(command.getTemplate().getName()).isEqualTo("workers");
+          assertThat(command.getControlPlane()).isFalse();
+        });
     assertThat(phase()).isEqualTo("Provisioning");
 
     world.hostReady("m");
@@ -195,7 +194,8 @@ class MachineControllerTest extends MachineFixture {
     // Planned from nothing again, it is the same command to its receiver.
     World other = new World();
     other.cluster.put(World.standalone("m"));
-    assertThat(other.cluster.reconcile().sent(PrepareBootstrap.class).getFirst().getId()).isEqualTo(id);
+    assertThat(other.cluster.reconcile().sent(PrepareBootstrap.class).getFirst().getId())
+        .isEqualTo(id);
   }
 
   @Test

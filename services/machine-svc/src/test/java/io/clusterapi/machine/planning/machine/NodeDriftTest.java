@@ -89,13 +89,12 @@ class NodeDriftTest extends MachineFixture {
 
   @Test
   void othersMayChangeTheRestOfTheNode() {
-    see(
-        node -> {
-          node.getTaints().remove(AT_FIRST);
-          node.getTaints().add("gpu=yes:NoExecute");
-          node.getMeta().getLabels().put("node.cluster.x-k8s.io/theirs", "x");
-          node.getManagedAnnotations().put("node.cluster.x-k8s.io/theirs", "x");
-        });
+    see(node -> {
+      node.getTaints().remove(AT_FIRST);
+      node.getTaints().add("gpu=yes:NoExecute");
+      node.getMeta().getLabels().put("node.cluster.x-k8s.io/theirs", "x");
+      node.getManagedAnnotations().put("node.cluster.x-k8s.io/theirs", "x");
+    });
     assertQuiet(world.react());
   }
 

@@ -73,11 +73,10 @@ class MachinePoolTest {
   @Test
   void nothingMayStartBeforeTheProviderHasReported() {
     PoolWorld pool = new PoolWorld(3);
-    pool.edit(
-        next -> {
-          next.getSpec().template.spec.bootstrap.configRef = null;
-          next.getSpec().template.spec.bootstrap.dataSecretName = "";
-        });
+    pool.edit(next -> {
+      next.getSpec().template.spec.bootstrap.configRef = null;
+      next.getSpec().template.spec.bootstrap.dataSecretName = "";
+    });
     pool.world.reconcile();
 
     assertThat(pool.request().getLaunch()).isNull();
@@ -157,9 +156,8 @@ class MachinePoolTest {
   void aRestartReplacesEachInstanceOnce() {
     PoolWorld pool = running(2);
 
-    pool.edit(
-        next ->
-            Objects.setAnnotation(next, Groups.RESTARTED_AT_ANNOTATION, "2030-01-01T00:00:00Z"));
+    pool.edit(next ->
+        Objects.setAnnotation(next, Groups.RESTARTED_AT_ANNOTATION, "2030-01-01T00:00:00Z"));
     pool.settle();
     pool.render("data-1", "first");
     pool.settle();
@@ -241,10 +239,10 @@ class MachinePoolTest {
     pool.world.apply(
         World.read(
             """
-        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineHealthCheck","metadata":{"name":"check","namespace":"default"},
-         "spec":{"clusterName":"c1","selector":{"matchLabels":{"cluster.x-k8s.io/pool-name":"mp"}},
-           "checks":{"unhealthyNodeConditions":[{"type":"Ready","status":"False","timeoutSeconds":0}]}}}
-        """,
+            {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachineHealthCheck","metadata":{"name":"check","namespace":"default"},
+             "spec":{"clusterName":"c1","selector":{"matchLabels":{"cluster.x-k8s.io/pool-name":"mp"}},
+               "checks":{"unhealthyNodeConditions":[{"type":"Ready","status":"False","timeoutSeconds":0}]}}}
+            """,
             MachineHealthCheck.class));
     pool.world.publish(
         WorkloadObserved.newBuilder()
@@ -406,11 +404,10 @@ class MachinePoolTest {
   @Test
   void deletionTimeoutsReachTheMachinesInPlace() {
     PoolWorld pool = running(2);
-    pool.edit(
-        next -> {
-          next.getSpec().template.spec.deletion = new MachineSpec.Deletion();
-          next.getSpec().template.spec.deletion.nodeDrainTimeoutSeconds = 60;
-        });
+    pool.edit(next -> {
+      next.getSpec().template.spec.deletion = new MachineSpec.Deletion();
+      next.getSpec().template.spec.deletion.nodeDrainTimeoutSeconds = 60;
+    });
     pool.settle();
 
     assertThat(pool.world.machines())
@@ -422,11 +419,10 @@ class MachinePoolTest {
   @Test
   void labelsReachTheMachinesInPlace() {
     PoolWorld pool = running(2);
-    pool.edit(
-        next -> {
-          next.getSpec().template.metadata = new TemplateMetadata();
-          next.getSpec().template.metadata.labels = Map.of("team", "a");
-        });
+    pool.edit(next -> {
+      next.getSpec().template.metadata = new TemplateMetadata();
+      next.getSpec().template.metadata.labels = Map.of("team", "a");
+    });
     pool.settle();
 
     assertThat(pool.world.machines())

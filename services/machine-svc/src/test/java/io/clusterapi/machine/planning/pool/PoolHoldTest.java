@@ -28,11 +28,10 @@ class PoolHoldTest {
 
   @Test
   void aHeldVersionReachesNoInstanceAndItsRolloutIsOneChange() {
-    cloud.edit(
-        pool -> {
-          pool.getSpec().template.spec.version = "v1.35.0";
-          pool.getSpec().replicas = 4;
-        });
+    cloud.edit(pool -> {
+      pool.getSpec().template.spec.version = "v1.35.0";
+      pool.getSpec().replicas = 4;
+    });
     cloud.settle();
     assertThat(versions()).hasSize(4).containsOnly("v1.34.0");
     assertThat(cloud.condition("RollingOut").getReason()).isEqualTo("RolloutHeld");
@@ -69,12 +68,11 @@ class PoolHoldTest {
 
   @Test
   void aHeldSecretReachesNoInstanceUntilItsPermit() {
-    cloud.edit(
-        pool -> {
-          pool.getSpec().template.spec.bootstrap.configRef = null;
-          pool.getSpec().template.spec.bootstrap.dataSecretName = "mine";
-          pool.getSpec().replicas = 4;
-        });
+    cloud.edit(pool -> {
+      pool.getSpec().template.spec.bootstrap.configRef = null;
+      pool.getSpec().template.spec.bootstrap.dataSecretName = "mine";
+      pool.getSpec().replicas = 4;
+    });
     cloud.render("renewed", "first");
     cloud.settle();
 

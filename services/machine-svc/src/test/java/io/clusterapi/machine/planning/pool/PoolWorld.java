@@ -70,12 +70,12 @@ public final class PoolWorld {
     world.apply(
         World.read(
             """
-        {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachinePool",
-         "metadata":{"name":"mp","namespace":"default","uid":"uid-mp"},
-         "spec":{"clusterName":"c1","replicas":%d,"template":{"spec":{"clusterName":"c1","version":"v1.34.0",
-           "bootstrap":{"configRef":{"apiGroup":"bootstrap.cluster.x-k8s.io","kind":"KubeadmConfig","name":"mp"}},
-           "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachinePool","name":"mp"}}}}}
-        """
+            {"apiVersion":"cluster.x-k8s.io/v1beta2","kind":"MachinePool",
+             "metadata":{"name":"mp","namespace":"default","uid":"uid-mp"},
+             "spec":{"clusterName":"c1","replicas":%d,"template":{"spec":{"clusterName":"c1","version":"v1.34.0",
+               "bootstrap":{"configRef":{"apiGroup":"bootstrap.cluster.x-k8s.io","kind":"KubeadmConfig","name":"mp"}},
+               "infrastructureRef":{"apiGroup":"infrastructure.cluster.x-k8s.io","kind":"AWSMachinePool","name":"mp"}}}}}
+            """
                 .formatted(replicas),
             MachinePool.class));
   }
@@ -215,14 +215,13 @@ public final class PoolWorld {
                 .setInstances(
                     instances.values().stream()
                         .filter(instance -> !hidden.contains(instance.getProviderId()))
-                        .map(
-                            instance ->
-                                PoolInstance.newBuilder(instance)
-                                    .setOutdated(
-                                        !revisions
-                                            .get(instance.getProviderId())
-                                            .equals(request.getLaunch().getBootstrapRevision()))
-                                    .build())
+                        .map(instance ->
+                            PoolInstance.newBuilder(instance)
+                                .setOutdated(
+                                    !revisions
+                                        .get(instance.getProviderId())
+                                        .equals(request.getLaunch().getBootstrapRevision()))
+                                .build())
                         .toList())
                 .build())
         || changed;

@@ -45,21 +45,19 @@ public class MachineSetControllerTest {
     assertThat(world.machines()).hasSize(3);
     assertThat(turn.sent(PrepareBootstrap.class)).hasSize(3);
     assertThat(world.machines())
-        .allSatisfy(
-            machine -> {
-              assertThat(machine.getSpec().infrastructureRef.kind).isEqualTo("AWSMachine");
-              assertThat(machine.getSpec().infrastructureRef.name)
-                  .isEqualTo(machine.getMetadata().getName());
-              assertThat(machine.getMetadata().getLabels()).containsEntry(Labels.SET, "ms");
-              assertThat(machine.getMetadata().getFinalizers())
-                  .containsExactly(Labels.MACHINE_FINALIZER);
-              assertThat(machine.getSpec().deletion.nodeDeletionTimeoutSeconds).isEqualTo(10);
-            });
+        .allSatisfy(machine -> {
+          assertThat(machine.getSpec().infrastructureRef.kind).isEqualTo("AWSMachine");
+          assertThat(machine.getSpec().infrastructureRef.name)
+              .isEqualTo(machine.getMetadata().getName());
+          assertThat(machine.getMetadata().getLabels()).containsEntry(Labels.SET, "ms");
+          assertThat(machine.getMetadata().getFinalizers())
+              .containsExactly(Labels.MACHINE_FINALIZER);
+          assertThat(machine.getSpec().deletion.nodeDeletionTimeoutSeconds).isEqualTo(10);
+        });
     assertThat(
             turn.transition().resources().stream().filter(w -> w.kind().kind().equals("Machine")))
-        .allSatisfy(
-            write ->
-                assertThat(write.notes()).extracting(n -> n.reason().name()).contains("ScalingUp"));
+        .allSatisfy(write ->
+            assertThat(write.notes()).extracting(n -> n.reason().name()).contains("ScalingUp"));
   }
 
   @Test

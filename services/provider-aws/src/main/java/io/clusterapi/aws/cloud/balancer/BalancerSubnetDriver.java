@@ -41,23 +41,18 @@ public final class BalancerSubnetDriver extends LookedUpDriver {
             AwsCalls.READ,
             "DescribeSubnets " + id,
             ec2 ->
-                ec2.describeSubnets(
-                    r ->
-                        r.filters(
-                            AwsCalls.filter("subnet-id", id), AwsCalls.filter("vpc-id", vpc))))
-        .map(
-            answer ->
-                answer.subnets().stream()
-                    .findFirst()
-                    .map(subnet -> PartOutcome.ready(id, Map.of("zone", subnet.availabilityZone())))
-                    .orElseThrow(
-                        () ->
-                            CloudException.of(
-                                Category.NOT_YET,
-                                Diagnosis.at(
-                                        "%s.subnets"
-                                            .formatted(Balancer.ofPart(attempt.key()).field()),
-                                        "the VPC %s has no subnet %s".formatted(vpc, id))
-                                    .fix("correct the list of subnets"))));
+                ec2.describeSubnets(r ->
+                    r.filters(AwsCalls.filter("subnet-id", id), AwsCalls.filter("vpc-id", vpc))))
+        .map(answer ->
+            answer.subnets().stream()
+                .findFirst()
+                .map(subnet -> PartOutcome.ready(id, Map.of("zone", subnet.availabilityZone())))
+                .orElseThrow(() ->
+                    CloudException.of(
+                        Category.NOT_YET,
+                        Diagnosis.at(
+                                "%s.subnets".formatted(Balancer.ofPart(attempt.key()).field()),
+                                "the VPC %s has no subnet %s".formatted(vpc, id))
+                            .fix("correct the list of subnets"))));
   }
 }

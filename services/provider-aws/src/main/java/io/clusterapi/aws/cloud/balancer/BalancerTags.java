@@ -50,9 +50,7 @@ final class BalancerTags {
                 AwsCalls.WRITE,
                 "AddTags to " + name,
                 elb ->
-                    elb.addTags(
-                        r ->
-                            r.loadBalancerNames(name)
-                                .tags(ClassicLoadBalancerDriver.tags(wanted)))));
+                    elb.addTags(r ->
+                        r.loadBalancerNames(name).tags(ClassicLoadBalancerDriver.tags(wanted)))));
   }
 }

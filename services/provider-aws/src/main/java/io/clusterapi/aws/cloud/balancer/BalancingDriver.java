@@ -69,15 +69,13 @@ abstract class BalancingDriver<D> implements PartDriver {
   @Override
   public final Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     return known(account, parts.stream().map(PartWatchRequest::id).distinct().toList())
-        .map(
-            found ->
-                parts.stream()
-                    .map(
-                        part ->
-                            found.containsKey(part.id())
-                                ? sighting(part, found.get(part.id()))
-                                : Sighting.of(part.id(), Presence.UNKNOWN, Map.of()))
-                    .toList());
+        .map(found ->
+            parts.stream()
+                .map(part ->
+                    found.containsKey(part.id())
+                        ? sighting(part, found.get(part.id()))
+                        : Sighting.of(part.id(), Presence.UNKNOWN, Map.of()))
+                .toList());
   }
 
   /** Descriptions of those resources that exist. */
@@ -94,10 +92,9 @@ abstract class BalancingDriver<D> implements PartDriver {
     return Multi.createFrom()
         .iterable(ids.size() == 1 ? List.<String>of() : ids)
         .onItem()
-        .transformToUniAndConcatenate(
-            id ->
-                LimitedCalls.absentIfUnknown(described(account, List.of(id)))
-                    .map(found -> found == null ? Map.<String, D>of() : found))
+        .transformToUniAndConcatenate(id ->
+            LimitedCalls.absentIfUnknown(described(account, List.of(id)))
+                .map(found -> found == null ? Map.<String, D>of() : found))
         .collect()
         .in(HashMap::new, Map::putAll);
   }

@@ -46,11 +46,10 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
   public Uni<Optional<String>> find(PartTry attempt) {
     String name = attempt.parameters(Params.ClassicLoadBalancer.class).name();
     return tags(attempt.account(), name)
-        .map(
-            found ->
-                found
-                    .filter(tags -> attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID)))
-                    .map(_ -> name));
+        .map(found ->
+            found
+                .filter(tags -> attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID)))
+                .map(_ -> name));
   }
 
   /** The tags of the load balancer with that name; empty when there is none. */
@@ -61,13 +60,12 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                 AwsCalls.READ,
                 "DescribeTags of classic load balancer " + name,
                 elb -> elb.describeTags(r -> r.loadBalancerNames(name))))
-        .map(
-            answer ->
-                answer == null || answer.tagDescriptions().isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                        answer.tagDescriptions().getFirst().tags().stream()
-                            .collect(Collectors.toMap(Tag::key, Tag::value))));
+        .map(answer ->
+            answer == null || answer.tagDescriptions().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                    answer.tagDescriptions().getFirst().tags().stream()
+                        .collect(Collectors.toMap(Tag::key, Tag::value))));
   }
 
   @Override
@@ -78,38 +76,35 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
     // CreateLoadBalancer succeeds for an existing load balancer with the same name and settings. So
     // the provider first checks who owns it.
     return tags(attempt.account(), balancer.name())
-        .flatMap(
-            found -> {
-              if (found.isPresent()) {
-                throw namesake(attempt, "classic load balancer", balancer.name());
-              }
-              return calls.classic(
-                  attempt.account(),
-                  AwsCalls.WRITE,
-                  "CreateLoadBalancer " + balancer.name(),
-                  elb ->
-                      elb.createLoadBalancer(
-                          r ->
-                              r.loadBalancerName(balancer.name())
-                                  .scheme(balancer.scheme())
-                                  .subnets(subnets)
-                                  .securityGroups(groups)
-                                  .listeners(listeners(balancer))
-                                  .tags(tags(balancer.tags()))));
-            })
+        .flatMap(found -> {
+          if (found.isPresent()) {
+            throw namesake(attempt, "classic load balancer", balancer.name());
+          }
+          return calls.classic(
+              attempt.account(),
+              AwsCalls.WRITE,
+              "CreateLoadBalancer " + balancer.name(),
+              elb ->
+                  elb.createLoadBalancer(r ->
+                      r.loadBalancerName(balancer.name())
+                          .scheme(balancer.scheme())
+                          .subnets(subnets)
+                          .securityGroups(groups)
+                          .listeners(listeners(balancer))
+                          .tags(tags(balancer.tags()))));
+        })
         .map(_ -> balancer.name());
   }
 
   private static List<Listener> listeners(Params.ClassicLoadBalancer balancer) {
     return Stream.concat(Stream.of(balancer.port()), Stream.ofNullable(balancer.endpointPort()))
-        .map(
-            port ->
-                Listener.builder()
-                    .protocol("TCP")
-                    .loadBalancerPort(port)
-                    .instanceProtocol("TCP")
-                    .instancePort(balancer.serverPort())
-                    .build())
+        .map(port ->
+            Listener.builder()
+                .protocol("TCP")
+                .loadBalancerPort(port)
+                .instanceProtocol("TCP")
+                .instancePort(balancer.serverPort())
+                .build())
         .toList();
   }
 
@@ -123,29 +118,26 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.ClassicLoadBalancer wanted = attempt.parameters(Params.ClassicLoadBalancer.class);
     return isAnothers(attempt, id)
-        .invoke(
-            anothers -> {
-              if (anothers) {
-                throw AwsFailures.exception(
-                    Category.ENDED,
-                    "Classic load balancer %s does not have this cluster's ownership tag %s"
-                        .formatted(id, AwsTags.OWNER_UID));
-              }
-            })
+        .invoke(anothers -> {
+          if (anothers) {
+            throw AwsFailures.exception(
+                Category.ENDED,
+                "Classic load balancer %s does not have this cluster's ownership tag %s"
+                    .formatted(id, AwsTags.OWNER_UID));
+          }
+        })
         .chain(() -> known(attempt.account(), List.of(id)))
-        .map(
-            found -> {
-              if (!found.containsKey(id)) {
-                throw AwsFailures.exception(
-                    Category.NOT_FOUND, "Classic load balancer " + id + " was not found in AWS");
-              }
-              return found.get(id);
-            })
-        .flatMap(
-            found ->
-                place(attempt, wanted, found)
-                    .flatMap(_ -> settle(attempt, wanted, found))
-                    .map(_ -> PartOutcome.ready(id, attributes(found))));
+        .map(found -> {
+          if (!found.containsKey(id)) {
+            throw AwsFailures.exception(
+                Category.NOT_FOUND, "Classic load balancer " + id + " was not found in AWS");
+          }
+          return found.get(id);
+        })
+        .flatMap(found ->
+            place(attempt, wanted, found)
+                .flatMap(_ -> settle(attempt, wanted, found))
+                .map(_ -> PartOutcome.ready(id, attributes(found))));
   }
 
   /**
@@ -156,12 +148,10 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
     return attempt.request().verb() == Verb.ENSURE || attempt.request().unclaimed()
         ? Uni.createFrom().item(false)
         : tags(attempt.account(), name)
-            .map(
-                found ->
-                    found
-                        .map(tags -> !attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID)))
-                        .orElse(
-                            attempt.request().verb() == Verb.DELETE && !attempt.mayBeUnlisted()));
+            .map(found ->
+                found
+                    .map(tags -> !attempt.owner().mark().equals(tags.get(AwsTags.OWNER_UID)))
+                    .orElse(attempt.request().verb() == Verb.DELETE && !attempt.mayBeUnlisted()));
   }
 
   /** Sets subnets, security groups and listener as declared. */
@@ -182,44 +172,40 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                     elb ->
                         elb.attachLoadBalancerToSubnets(
                             r -> r.loadBalancerName(name).subnets(missing))))
-        .flatMap(
-            _ ->
-                when(
-                    !extra.isEmpty(),
-                    () ->
-                        calls.classic(
-                            attempt.account(),
-                            AwsCalls.WRITE,
-                            "DetachLoadBalancerFromSubnets of " + name,
-                            elb ->
-                                elb.detachLoadBalancerFromSubnets(
-                                    r -> r.loadBalancerName(name).subnets(extra)))))
-        .flatMap(
-            _ ->
-                when(
-                    !Set.copyOf(groups).equals(Set.copyOf(found.securityGroups())),
-                    () ->
-                        calls.classic(
-                            attempt.account(),
-                            AwsCalls.WRITE,
-                            "ApplySecurityGroupsToLoadBalancer of " + name,
-                            elb ->
-                                elb.applySecurityGroupsToLoadBalancer(
-                                    r -> r.loadBalancerName(name).securityGroups(groups)))))
-        .flatMap(
-            _ ->
-                when(
-                    !missingListeners(wanted, found).isEmpty(),
-                    () ->
-                        calls.classic(
-                            attempt.account(),
-                            AwsCalls.WRITE,
-                            "CreateLoadBalancerListeners of " + name,
-                            elb ->
-                                elb.createLoadBalancerListeners(
-                                    r ->
-                                        r.loadBalancerName(name)
-                                            .listeners(missingListeners(wanted, found))))));
+        .flatMap(_ ->
+            when(
+                !extra.isEmpty(),
+                () ->
+                    calls.classic(
+                        attempt.account(),
+                        AwsCalls.WRITE,
+                        "DetachLoadBalancerFromSubnets of " + name,
+                        elb ->
+                            elb.detachLoadBalancerFromSubnets(
+                                r -> r.loadBalancerName(name).subnets(extra)))))
+        .flatMap(_ ->
+            when(
+                !Set.copyOf(groups).equals(Set.copyOf(found.securityGroups())),
+                () ->
+                    calls.classic(
+                        attempt.account(),
+                        AwsCalls.WRITE,
+                        "ApplySecurityGroupsToLoadBalancer of " + name,
+                        elb ->
+                            elb.applySecurityGroupsToLoadBalancer(
+                                r -> r.loadBalancerName(name).securityGroups(groups)))))
+        .flatMap(_ ->
+            when(
+                !missingListeners(wanted, found).isEmpty(),
+                () ->
+                    calls.classic(
+                        attempt.account(),
+                        AwsCalls.WRITE,
+                        "CreateLoadBalancerListeners of " + name,
+                        elb ->
+                            elb.createLoadBalancerListeners(r ->
+                                r.loadBalancerName(name)
+                                    .listeners(missingListeners(wanted, found))))));
   }
 
   private static List<Listener> missingListeners(
@@ -229,10 +215,9 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
 
   private static boolean has(LoadBalancerDescription found, Listener wanted) {
     return found.listenerDescriptions().stream()
-        .anyMatch(
-            one ->
-                one.listener().loadBalancerPort().equals(wanted.loadBalancerPort())
-                    && one.listener().instancePort().equals(wanted.instancePort()));
+        .anyMatch(one ->
+            one.listener().loadBalancerPort().equals(wanted.loadBalancerPort())
+                && one.listener().instancePort().equals(wanted.instancePort()));
   }
 
   /** Sets health check, attributes and tags as declared. */
@@ -247,33 +232,26 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
                     AwsCalls.WRITE,
                     "ConfigureHealthCheck of " + name,
                     elb ->
-                        elb.configureHealthCheck(
-                            r ->
-                                r.loadBalancerName(name)
-                                    .healthCheck(
-                                        check ->
-                                            check
-                                                .target(wanted.check().target())
-                                                .interval(wanted.check().interval())
-                                                .timeout(wanted.check().timeout())
-                                                .healthyThreshold(wanted.check().healthy())
-                                                .unhealthyThreshold(wanted.check().unhealthy())))))
-        .flatMap(
-            _ ->
-                calls.classic(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "ModifyLoadBalancerAttributes of " + name,
-                    elb ->
-                        elb.modifyLoadBalancerAttributes(
-                            r ->
-                                r.loadBalancerName(name)
-                                    .loadBalancerAttributes(
-                                        a ->
-                                            a.crossZoneLoadBalancing(
-                                                    c -> c.enabled(wanted.crossZone()))
-                                                .connectionSettings(
-                                                    c -> c.idleTimeout(IDLE_SECONDS))))))
+                        elb.configureHealthCheck(r ->
+                            r.loadBalancerName(name)
+                                .healthCheck(check ->
+                                    check
+                                        .target(wanted.check().target())
+                                        .interval(wanted.check().interval())
+                                        .timeout(wanted.check().timeout())
+                                        .healthyThreshold(wanted.check().healthy())
+                                        .unhealthyThreshold(wanted.check().unhealthy())))))
+        .flatMap(_ ->
+            calls.classic(
+                attempt.account(),
+                AwsCalls.WRITE,
+                "ModifyLoadBalancerAttributes of " + name,
+                elb ->
+                    elb.modifyLoadBalancerAttributes(r ->
+                        r.loadBalancerName(name)
+                            .loadBalancerAttributes(a ->
+                                a.crossZoneLoadBalancing(c -> c.enabled(wanted.crossZone()))
+                                    .connectionSettings(c -> c.idleTimeout(IDLE_SECONDS))))))
         .flatMap(_ -> BalancerTags.classic(calls, attempt, name, wanted.tags()));
   }
 
@@ -301,15 +279,14 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return isAnothers(attempt, id)
-        .call(
-            anothers ->
-                anothers
-                    ? Uni.createFrom().voidItem()
-                    : calls.classic(
-                        attempt.account(),
-                        AwsCalls.WRITE,
-                        "DeleteLoadBalancer " + id,
-                        elb -> elb.deleteLoadBalancer(r -> r.loadBalancerName(id))))
+        .call(anothers ->
+            anothers
+                ? Uni.createFrom().voidItem()
+                : calls.classic(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "DeleteLoadBalancer " + id,
+                    elb -> elb.deleteLoadBalancer(r -> r.loadBalancerName(id))))
         .replaceWith(PartOutcome.gone());
   }
 
@@ -322,12 +299,11 @@ public final class ClassicLoadBalancerDriver extends BalancingDriver<LoadBalance
             AwsCalls.READ,
             "DescribeLoadBalancers",
             elb -> elb.describeLoadBalancers(r -> r.loadBalancerNames(names)))
-        .map(
-            answer ->
-                answer.loadBalancerDescriptions().stream()
-                    .collect(
-                        Collectors.toMap(
-                            LoadBalancerDescription::loadBalancerName, Function.identity())));
+        .map(answer ->
+            answer.loadBalancerDescriptions().stream()
+                .collect(
+                    Collectors.toMap(
+                        LoadBalancerDescription::loadBalancerName, Function.identity())));
   }
 
   @Override

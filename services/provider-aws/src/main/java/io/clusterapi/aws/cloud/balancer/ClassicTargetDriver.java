@@ -55,20 +55,18 @@ public final class ClassicTargetDriver extends RegisteringDriver {
     List<String> names = balancers.values().stream().distinct().toList();
     return new ClassicLoadBalancerDriver(calls)
         .known(account, names)
-        .map(
-            found ->
-                balancers.entrySet().stream()
-                    .map(
-                        entry -> {
-                          var balancer = found.get(entry.getValue());
-                          Set<String> registered =
-                              balancer == null
-                                  ? Set.of()
-                                  : balancer.instances().stream()
-                                      .map(Instance::instanceId)
-                                      .collect(Collectors.toSet());
-                          return sighting(entry.getKey(), registered);
-                        })
-                    .toList());
+        .map(found ->
+            balancers.entrySet().stream()
+                .map(entry -> {
+                  var balancer = found.get(entry.getValue());
+                  Set<String> registered =
+                      balancer == null
+                          ? Set.of()
+                          : balancer.instances().stream()
+                              .map(Instance::instanceId)
+                              .collect(Collectors.toSet());
+                  return sighting(entry.getKey(), registered);
+                })
+                .toList());
   }
 }

@@ -41,16 +41,15 @@ public final class DnsDriver extends LookedUpDriver {
     return Uni.createFrom()
         .item(() -> resolved(name))
         .runSubscriptionOn(blocking)
-        .map(
-            resolved -> {
-              if (!resolved) {
-                throw OperationFailure.throttled(
-                    "WaitForDNSNameResolve",
-                    "The load balancer's DNS name %s does not resolve yet".formatted(name),
-                    AGAIN);
-              }
-              return Optional.of(name);
-            });
+        .map(resolved -> {
+          if (!resolved) {
+            throw OperationFailure.throttled(
+                "WaitForDNSNameResolve",
+                "The load balancer's DNS name %s does not resolve yet".formatted(name),
+                AGAIN);
+          }
+          return Optional.of(name);
+        });
   }
 
   private static boolean resolved(String name) {

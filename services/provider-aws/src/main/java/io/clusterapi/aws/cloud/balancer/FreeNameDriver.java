@@ -44,12 +44,11 @@ public final class FreeNameDriver extends LookedUpDriver {
                     elb -> elb.describeLoadBalancers(r -> r.names(name)))
                 .map(answer -> !answer.loadBalancers().isEmpty());
     return LimitedCalls.absentIfUnknown(taken)
-        .map(
-            found -> {
-              if (Boolean.TRUE.equals(found)) {
-                throw BalancingDriver.namesake(attempt, "load balancer", name);
-              }
-              return Optional.of(name);
-            });
+        .map(found -> {
+          if (Boolean.TRUE.equals(found)) {
+            throw BalancingDriver.namesake(attempt, "load balancer", name);
+          }
+          return Optional.of(name);
+        });
   }
 }

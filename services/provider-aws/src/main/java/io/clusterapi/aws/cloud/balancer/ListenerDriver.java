@@ -63,14 +63,13 @@ public final class ListenerDriver implements PartDriver {
                 AwsCalls.READ,
                 "DescribeListeners of " + balancer,
                 elb -> elb.describeListeners(r -> r.loadBalancerArn(balancer))))
-        .map(
-            answer ->
-                answer == null
-                    ? Optional.empty()
-                    : answer.listeners().stream()
-                        .filter(listener -> listener.port() == port)
-                        .map(Listener::listenerArn)
-                        .findFirst());
+        .map(answer ->
+            answer == null
+                ? Optional.empty()
+                : answer.listeners().stream()
+                    .filter(listener -> listener.port() == port)
+                    .map(Listener::listenerArn)
+                    .findFirst());
   }
 
   @Override
@@ -82,19 +81,16 @@ public final class ListenerDriver implements PartDriver {
             AwsCalls.CREATE,
             "CreateListener on port " + listener.port(),
             elb ->
-                elb.createListener(
-                    r ->
-                        r.loadBalancerArn(
-                                attempt.input(
-                                    Balancer.ofPart(attempt.key())
-                                        .key(PartKinds.KEY_LOAD_BALANCER)))
-                            .port(listener.port())
-                            .protocol(ProtocolEnum.TCP)
-                            .defaultActions(
-                                a ->
-                                    a.type(ActionTypeEnum.FORWARD)
-                                        .targetGroupArn(attempt.input(listener.groupKey())))
-                            .tags(LoadBalancerDriver.tags(listener.tags()))))
+                elb.createListener(r ->
+                    r.loadBalancerArn(
+                            attempt.input(
+                                Balancer.ofPart(attempt.key()).key(PartKinds.KEY_LOAD_BALANCER)))
+                        .port(listener.port())
+                        .protocol(ProtocolEnum.TCP)
+                        .defaultActions(a ->
+                            a.type(ActionTypeEnum.FORWARD)
+                                .targetGroupArn(attempt.input(listener.groupKey())))
+                        .tags(LoadBalancerDriver.tags(listener.tags()))))
         .map(answer -> answer.listeners().getFirst().listenerArn());
   }
 
@@ -109,9 +105,8 @@ public final class ListenerDriver implements PartDriver {
     // Upstream's IAM policy does not allow ModifyListener, so it is called only if necessary.
     return described(attempt.account(), List.of(id))
         .map(found -> found.containsKey(id) && leads(found.get(id), listener.port(), group))
-        .flatMap(
-            right ->
-                right ? Uni.createFrom().voidItem() : modify(attempt, id, listener.port(), group))
+        .flatMap(right ->
+            right ? Uni.createFrom().voidItem() : modify(attempt, id, listener.port(), group))
         .flatMap(_ -> BalancerTags.elb(calls, attempt, id, listener.tags()))
         .map(_ -> PartOutcome.ready(id, Map.of()));
   }
@@ -129,13 +124,11 @@ public final class ListenerDriver implements PartDriver {
             AwsCalls.WRITE,
             "ModifyListener " + id,
             elb ->
-                elb.modifyListener(
-                    r ->
-                        r.listenerArn(id)
-                            .port(port)
-                            .protocol(ProtocolEnum.TCP)
-                            .defaultActions(
-                                a -> a.type(ActionTypeEnum.FORWARD).targetGroupArn(group))))
+                elb.modifyListener(r ->
+                    r.listenerArn(id)
+                        .port(port)
+                        .protocol(ProtocolEnum.TCP)
+                        .defaultActions(a -> a.type(ActionTypeEnum.FORWARD).targetGroupArn(group))))
         .replaceWithVoid();
   }
 
@@ -162,10 +155,9 @@ public final class ListenerDriver implements PartDriver {
     return Multi.createFrom()
         .iterable(arns)
         .onItem()
-        .transformToUniAndConcatenate(
-            arn ->
-                LimitedCalls.absentIfUnknown(described(account, List.of(arn)))
-                    .map(found -> found == null ? Map.<String, Listener>of() : found))
+        .transformToUniAndConcatenate(arn ->
+            LimitedCalls.absentIfUnknown(described(account, List.of(arn)))
+                .map(found -> found == null ? Map.<String, Listener>of() : found))
         .collect()
         .in(HashMap::new, Map::putAll);
   }
@@ -177,10 +169,9 @@ public final class ListenerDriver implements PartDriver {
             AwsCalls.READ,
             "DescribeListeners",
             elb -> elb.describeListeners(r -> r.listenerArns(arns)))
-        .map(
-            answer ->
-                answer.listeners().stream()
-                    .collect(Collectors.toMap(Listener::listenerArn, Function.identity())));
+        .map(answer ->
+            answer.listeners().stream()
+                .collect(Collectors.toMap(Listener::listenerArn, Function.identity())));
   }
 
   private static Sighting sighting(PartWatchRequest part, Listener listener) {

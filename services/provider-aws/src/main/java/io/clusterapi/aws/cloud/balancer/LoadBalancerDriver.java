@@ -53,21 +53,19 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                 AwsCalls.READ,
                 "DescribeLoadBalancers " + name,
                 elb -> elb.describeLoadBalancers(r -> r.names(name))))
-        .flatMap(
-            answer ->
-                answer == null || answer.loadBalancers().isEmpty()
-                    ? Uni.createFrom().item(Optional.empty())
-                    : ifMine(
-                            calls,
-                            attempt,
-                            answer.loadBalancers().getFirst().loadBalancerArn(),
-                            "load balancer " + name)
-                        .invoke(
-                            mine -> {
-                              if (mine.isEmpty() && !removal) {
-                                throw namesake(attempt, "load balancer", name);
-                              }
-                            }));
+        .flatMap(answer ->
+            answer == null || answer.loadBalancers().isEmpty()
+                ? Uni.createFrom().item(Optional.empty())
+                : ifMine(
+                        calls,
+                        attempt,
+                        answer.loadBalancers().getFirst().loadBalancerArn(),
+                        "load balancer " + name)
+                    .invoke(mine -> {
+                      if (mine.isEmpty() && !removal) {
+                        throw namesake(attempt, "load balancer", name);
+                      }
+                    }));
   }
 
   /** The ARN, if its tags name this owner. The name alone proves nothing. */
@@ -78,17 +76,15 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
             AwsCalls.READ,
             "DescribeTags of " + what,
             elb -> elb.describeTags(r -> r.resourceArns(arn)))
-        .map(
-            answer -> {
-              boolean mine =
-                  answer.tagDescriptions().stream()
-                      .flatMap(description -> description.tags().stream())
-                      .anyMatch(
-                          tag ->
-                              tag.key().equals(AwsTags.OWNER_UID)
-                                  && tag.value().equals(attempt.owner().mark()));
-              return mine ? Optional.of(arn) : Optional.<String>empty();
-            });
+        .map(answer -> {
+          boolean mine =
+              answer.tagDescriptions().stream()
+                  .flatMap(description -> description.tags().stream())
+                  .anyMatch(tag ->
+                      tag.key().equals(AwsTags.OWNER_UID)
+                          && tag.value().equals(attempt.owner().mark()));
+          return mine ? Optional.of(arn) : Optional.<String>empty();
+        });
   }
 
   static List<Tag> tags(Map<String, String> tags) {
@@ -108,21 +104,19 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
             AwsCalls.WRITE,
             "CreateLoadBalancer " + balancer.name(),
             elb ->
-                elb.createLoadBalancer(
-                    r ->
-                        r.name(balancer.name())
-                            .type(LoadBalancerTypeEnum.NETWORK)
-                            .scheme(balancer.scheme())
-                            .ipAddressType(balancer.dualStack() == null ? null : "dualstack")
-                            .subnets(subnets)
-                            .securityGroups(groups)
-                            .tags(tags(balancer.tags()))))
-        .map(
-            answer -> {
-              LoadBalancer created = answer.loadBalancers().getFirst();
-              made.put(created.loadBalancerArn(), created);
-              return created.loadBalancerArn();
-            });
+                elb.createLoadBalancer(r ->
+                    r.name(balancer.name())
+                        .type(LoadBalancerTypeEnum.NETWORK)
+                        .scheme(balancer.scheme())
+                        .ipAddressType(balancer.dualStack() == null ? null : "dualstack")
+                        .subnets(subnets)
+                        .securityGroups(groups)
+                        .tags(tags(balancer.tags()))))
+        .map(answer -> {
+          LoadBalancer created = answer.loadBalancers().getFirst();
+          made.put(created.loadBalancerArn(), created);
+          return created.loadBalancerArn();
+        });
   }
 
   @Override
@@ -131,17 +125,14 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
     LoadBalancer created = made.remove(id);
     return when(created == null || balancer.crossZone(), () -> spread(attempt, balancer, id))
         .flatMap(
-            _ ->
-                created == null ? present(attempt, balancer, id) : Uni.createFrom().item(created))
-        .flatMap(
-            found ->
-                place(attempt, balancer, found)
-                    .flatMap(_ -> BalancerTags.elb(calls, attempt, id, balancer.tags()))
-                    .map(
-                        _ ->
-                            active(found)
-                                ? PartOutcome.ready(id, attributes(found))
-                                : PartOutcome.pending(id, attributes(found))));
+            _ -> created == null ? present(attempt, balancer, id) : Uni.createFrom().item(created))
+        .flatMap(found ->
+            place(attempt, balancer, found)
+                .flatMap(_ -> BalancerTags.elb(calls, attempt, id, balancer.tags()))
+                .map(_ ->
+                    active(found)
+                        ? PartOutcome.ready(id, attributes(found))
+                        : PartOutcome.pending(id, attributes(found))));
   }
 
   /** Enables cross-zone balancing, which a new network load balancer lacks. */
@@ -152,13 +143,11 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
         AwsCalls.WRITE,
         "ModifyLoadBalancerAttributes of " + balancer.name(),
         elb ->
-            elb.modifyLoadBalancerAttributes(
-                r ->
-                    r.loadBalancerArn(id)
-                        .attributes(
-                            a ->
-                                a.key("load_balancing.cross_zone.enabled")
-                                    .value(Boolean.toString(balancer.crossZone())))));
+            elb.modifyLoadBalancerAttributes(r ->
+                r.loadBalancerArn(id)
+                    .attributes(a ->
+                        a.key("load_balancing.cross_zone.enabled")
+                            .value(Boolean.toString(balancer.crossZone())))));
   }
 
   private Uni<LoadBalancer> present(PartTry attempt, Params.LoadBalancer balancer, String id) {
@@ -168,15 +157,12 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
             AwsCalls.READ,
             "DescribeLoadBalancers " + balancer.name(),
             elb -> elb.describeLoadBalancers(r -> r.loadBalancerArns(id)))
-        .map(
-            answer ->
-                answer.loadBalancers().stream()
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                Category.NOT_FOUND,
-                                "Load balancer " + id + " was not found in AWS")));
+        .map(answer ->
+            answer.loadBalancers().stream()
+                .findFirst()
+                .orElseThrow(() ->
+                    AwsFailures.exception(
+                        Category.NOT_FOUND, "Load balancer " + id + " was not found in AWS")));
   }
 
   /** Sets subnets and security groups as declared. */
@@ -192,18 +178,17 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
                     AwsCalls.WRITE,
                     "SetSubnets of " + wanted.name(),
                     elb -> elb.setSubnets(r -> r.loadBalancerArn(arn).subnets(subnets))))
-        .flatMap(
-            _ ->
-                when(
-                    needsGroups(found, groups),
-                    () ->
-                        calls.elb(
-                            attempt.account(),
-                            AwsCalls.WRITE,
-                            "SetSecurityGroups of " + wanted.name(),
-                            elb ->
-                                elb.setSecurityGroups(
-                                    r -> r.loadBalancerArn(arn).securityGroups(groups)))));
+        .flatMap(_ ->
+            when(
+                needsGroups(found, groups),
+                () ->
+                    calls.elb(
+                        attempt.account(),
+                        AwsCalls.WRITE,
+                        "SetSecurityGroups of " + wanted.name(),
+                        elb ->
+                            elb.setSecurityGroups(
+                                r -> r.loadBalancerArn(arn).securityGroups(groups)))));
   }
 
   /** AWS gives no groups to a load balancer that was made without any, as upstream once did. */
@@ -246,10 +231,9 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
             AwsCalls.READ,
             "DescribeLoadBalancers",
             elb -> elb.describeLoadBalancers(r -> r.loadBalancerArns(arns)))
-        .map(
-            answer ->
-                answer.loadBalancers().stream()
-                    .collect(Collectors.toMap(LoadBalancer::loadBalancerArn, Function.identity())));
+        .map(answer ->
+            answer.loadBalancers().stream()
+                .collect(Collectors.toMap(LoadBalancer::loadBalancerArn, Function.identity())));
   }
 
   @Override
@@ -271,13 +255,11 @@ public final class LoadBalancerDriver extends BalancingDriver<LoadBalancer> {
 
   private static boolean moved(PartWatchRequest part, LoadBalancer balancer) {
     return AwsCalls.applied(part, Params.LoadBalancer.class)
-        .map(
-            wanted -> {
-              List<String> groups = AwsCalls.groups(wanted.groups(), part.inputs()::get);
-              List<String> subnets = wanted.subnets().stream().map(part.inputs()::get).toList();
-              return !subnets(balancer).equals(new HashSet<>(subnets))
-                  || needsGroups(balancer, groups);
-            })
+        .map(wanted -> {
+          List<String> groups = AwsCalls.groups(wanted.groups(), part.inputs()::get);
+          List<String> subnets = wanted.subnets().stream().map(part.inputs()::get).toList();
+          return !subnets(balancer).equals(new HashSet<>(subnets)) || needsGroups(balancer, groups);
+        })
         .orElse(false);
   }
 }

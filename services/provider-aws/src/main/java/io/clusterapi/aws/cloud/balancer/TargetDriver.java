@@ -33,10 +33,8 @@ public final class TargetDriver extends RegisteringDriver {
         AwsCalls.WRITE,
         "RegisterTargets " + id,
         elb ->
-            elb.registerTargets(
-                r ->
-                    r.targetGroupArn(target.targetGroup())
-                        .targets(t -> t.id(id).port(target.port()))));
+            elb.registerTargets(r ->
+                r.targetGroupArn(target.targetGroup()).targets(t -> t.id(id).port(target.port()))));
   }
 
   /** A batch ends with its last call, and calls at rest are slow in a large account. */
@@ -55,35 +53,27 @@ public final class TargetDriver extends RegisteringDriver {
     Map<String, List<PartWatchRequest>> byGroup = new TreeMap<>();
     for (PartWatchRequest part : parts) {
       AwsCalls.applied(part, Params.Target.class)
-          .ifPresent(
-              target ->
-                  byGroup
-                      .computeIfAbsent(target.targetGroup(), _ -> new ArrayList<>())
-                      .add(part));
+          .ifPresent(target ->
+              byGroup.computeIfAbsent(target.targetGroup(), _ -> new ArrayList<>()).add(part));
     }
     return Multi.createFrom()
         .iterable(byGroup.entrySet())
         .onItem()
-        .transformToUniAndConcatenate(
-            group ->
-                registered(account, group.getKey())
-                    .map(
-                        ids ->
-                            group.getValue().stream()
-                                .map(PartWatchRequest::id)
-                                .filter(id -> !ids.contains(id))
-                                .toList()))
+        .transformToUniAndConcatenate(group ->
+            registered(account, group.getKey())
+                .map(ids ->
+                    group.getValue().stream()
+                        .map(PartWatchRequest::id)
+                        .filter(id -> !ids.contains(id))
+                        .toList()))
         .collect()
         .<Set<String>>in(HashSet::new, Set::addAll)
-        .map(
-            missing ->
-                byGroup.values().stream()
-                    .flatMap(List::stream)
-                    .map(
-                        part ->
-                            sighting(
-                                part, missing.contains(part.id()) ? Set.of() : Set.of(part.id())))
-                    .toList());
+        .map(missing ->
+            byGroup.values().stream()
+                .flatMap(List::stream)
+                .map(part ->
+                    sighting(part, missing.contains(part.id()) ? Set.of() : Set.of(part.id())))
+                .toList());
   }
 
   private Uni<Set<String>> registered(Account account, String group) {
@@ -93,14 +83,13 @@ public final class TargetDriver extends RegisteringDriver {
                 AwsCalls.READ,
                 "DescribeTargetHealth of " + group,
                 elb -> elb.describeTargetHealth(r -> r.targetGroupArn(group))))
-        .map(
-            answer ->
-                answer == null
-                    ? Set.<String>of()
-                    : answer.targetHealthDescriptions().stream()
-                        .filter(one -> one.targetHealth().state() != TargetHealthStateEnum.DRAINING)
-                        .map(one -> one.target().id())
-                        .collect(Collectors.toSet()));
+        .map(answer ->
+            answer == null
+                ? Set.<String>of()
+                : answer.targetHealthDescriptions().stream()
+                    .filter(one -> one.targetHealth().state() != TargetHealthStateEnum.DRAINING)
+                    .map(one -> one.target().id())
+                    .collect(Collectors.toSet()));
   }
 
   @Override
@@ -111,9 +100,7 @@ public final class TargetDriver extends RegisteringDriver {
         AwsCalls.WRITE,
         "DeregisterTargets " + id,
         elb ->
-            elb.deregisterTargets(
-                r ->
-                    r.targetGroupArn(target.targetGroup())
-                        .targets(t -> t.id(id).port(target.port()))));
+            elb.deregisterTargets(r ->
+                r.targetGroupArn(target.targetGroup()).targets(t -> t.id(id).port(target.port()))));
   }
 }

@@ -38,15 +38,14 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
                 AwsCalls.READ,
                 "DescribeTargetGroups " + name,
                 elb -> elb.describeTargetGroups(r -> r.names(name))))
-        .flatMap(
-            answer ->
-                answer == null || answer.targetGroups().isEmpty()
-                    ? Uni.createFrom().item(Optional.empty())
-                    : LoadBalancerDriver.ifMine(
-                        calls,
-                        attempt,
-                        answer.targetGroups().getFirst().targetGroupArn(),
-                        "target group " + name));
+        .flatMap(answer ->
+            answer == null || answer.targetGroups().isEmpty()
+                ? Uni.createFrom().item(Optional.empty())
+                : LoadBalancerDriver.ifMine(
+                    calls,
+                    attempt,
+                    answer.targetGroups().getFirst().targetGroupArn(),
+                    "target group " + name));
   }
 
   @Override
@@ -59,23 +58,22 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
             AwsCalls.WRITE,
             "CreateTargetGroup " + group.name(),
             elb ->
-                elb.createTargetGroup(
-                    r ->
-                        r.name(group.name())
-                            .port(group.port())
-                            .protocol(ProtocolEnum.TCP)
-                            .targetType(TargetTypeEnum.INSTANCE)
-                            .ipAddressType(group.ipv6() == null ? null : "ipv6")
-                            .vpcId(attempt.input(PartKinds.KEY_VPC))
-                            .healthCheckEnabled(true)
-                            .healthCheckProtocol(group.healthProtocol())
-                            .healthCheckPath(path ? group.healthPath() : null)
-                            .healthCheckPort(group.checkedPort())
-                            .healthCheckIntervalSeconds(group.interval())
-                            .healthCheckTimeoutSeconds(group.timeout())
-                            .healthyThresholdCount(group.healthy())
-                            .unhealthyThresholdCount(group.unhealthy())
-                            .tags(LoadBalancerDriver.tags(group.tags()))))
+                elb.createTargetGroup(r ->
+                    r.name(group.name())
+                        .port(group.port())
+                        .protocol(ProtocolEnum.TCP)
+                        .targetType(TargetTypeEnum.INSTANCE)
+                        .ipAddressType(group.ipv6() == null ? null : "ipv6")
+                        .vpcId(attempt.input(PartKinds.KEY_VPC))
+                        .healthCheckEnabled(true)
+                        .healthCheckProtocol(group.healthProtocol())
+                        .healthCheckPath(path ? group.healthPath() : null)
+                        .healthCheckPort(group.checkedPort())
+                        .healthCheckIntervalSeconds(group.interval())
+                        .healthCheckTimeoutSeconds(group.timeout())
+                        .healthyThresholdCount(group.healthy())
+                        .unhealthyThresholdCount(group.unhealthy())
+                        .tags(LoadBalancerDriver.tags(group.tags()))))
         .map(answer -> answer.targetGroups().getFirst().targetGroupArn());
   }
 
@@ -91,15 +89,14 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
             attribute("target_health_state.unhealthy.draining_interval_seconds", "300"));
     return check(attempt, id, group)
         .call(() -> BalancerTags.elb(calls, attempt, id, group.tags()))
-        .flatMap(
-            _ ->
-                calls.elb(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "ModifyTargetGroupAttributes of " + group.name(),
-                    elb ->
-                        elb.modifyTargetGroupAttributes(
-                            r -> r.targetGroupArn(id).attributes(attributes))))
+        .flatMap(_ ->
+            calls.elb(
+                attempt.account(),
+                AwsCalls.WRITE,
+                "ModifyTargetGroupAttributes of " + group.name(),
+                elb ->
+                    elb.modifyTargetGroupAttributes(
+                        r -> r.targetGroupArn(id).attributes(attributes))))
         .map(_ -> PartOutcome.ready(id, Map.of("name", group.name())));
   }
 
@@ -121,16 +118,15 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
         AwsCalls.WRITE,
         "ModifyTargetGroup " + group.name(),
         elb ->
-            elb.modifyTargetGroup(
-                r ->
-                    r.targetGroupArn(id)
-                        .healthCheckProtocol(group.healthProtocol())
-                        .healthCheckPath(path ? group.healthPath() : null)
-                        .healthCheckPort(group.checkedPort())
-                        .healthCheckIntervalSeconds(group.interval())
-                        .healthCheckTimeoutSeconds(group.timeout())
-                        .healthyThresholdCount(group.healthy())
-                        .unhealthyThresholdCount(group.unhealthy())));
+            elb.modifyTargetGroup(r ->
+                r.targetGroupArn(id)
+                    .healthCheckProtocol(group.healthProtocol())
+                    .healthCheckPath(path ? group.healthPath() : null)
+                    .healthCheckPort(group.checkedPort())
+                    .healthCheckIntervalSeconds(group.interval())
+                    .healthCheckTimeoutSeconds(group.timeout())
+                    .healthyThresholdCount(group.healthy())
+                    .unhealthyThresholdCount(group.unhealthy())));
   }
 
   @Override
@@ -141,10 +137,9 @@ public final class TargetGroupDriver extends BalancingDriver<TargetGroup> {
             AwsCalls.READ,
             "DescribeTargetGroups",
             elb -> elb.describeTargetGroups(r -> r.targetGroupArns(arns)))
-        .map(
-            answer ->
-                answer.targetGroups().stream()
-                    .collect(Collectors.toMap(TargetGroup::targetGroupArn, Function.identity())));
+        .map(answer ->
+            answer.targetGroups().stream()
+                .collect(Collectors.toMap(TargetGroup::targetGroupArn, Function.identity())));
   }
 
   @Override

@@ -45,17 +45,15 @@ public final class UpstreamBalancer {
                 "DescribeLoadBalancers " + name,
                 elb -> elb.describeLoadBalancers(r -> r.names(name))))
         .flatMap(answer -> answer.loadBalancers().stream())
-        .filter(
-            found ->
-                (primary
-                        ? isEndpoint(upstreamObject, found.dnsName())
-                        : spec.at("/network/vpc/id").asText().equals(found.vpcId()))
-                    && ownsNetworkBalancer(upstreamObject, found.loadBalancerArn()))
+        .filter(found ->
+            (primary
+                    ? isEndpoint(upstreamObject, found.dnsName())
+                    : spec.at("/network/vpc/id").asText().equals(found.vpcId()))
+                && ownsNetworkBalancer(upstreamObject, found.loadBalancerArn()))
         .findFirst()
-        .map(
-            found ->
-                PartOutcome.ready(
-                    found.loadBalancerArn(), Map.of("dnsName", found.dnsName(), "name", name)));
+        .map(found ->
+            PartOutcome.ready(
+                found.loadBalancerArn(), Map.of("dnsName", found.dnsName(), "name", name)));
   }
 
   private boolean ownsNetworkBalancer(UpstreamObject upstreamObject, String arn) {
@@ -79,14 +77,13 @@ public final class UpstreamBalancer {
             ? Mapper.toTree(upstreamObject.object()).at("/spec/controlPlaneEndpoint/port").asInt()
             : attempt.parameters(Params.TargetGroup.class).port();
     return findNetworkBalancer(upstreamObject, attempt).stream()
-        .flatMap(
-            found ->
-                ifKnown(
-                    calls.elb(
-                        upstreamObject.account(),
-                        AwsCalls.READ,
-                        "DescribeListeners of " + found.id(),
-                        elb -> elb.describeListeners(r -> r.loadBalancerArn(found.id())))))
+        .flatMap(found ->
+            ifKnown(
+                calls.elb(
+                    upstreamObject.account(),
+                    AwsCalls.READ,
+                    "DescribeListeners of " + found.id(),
+                    elb -> elb.describeListeners(r -> r.loadBalancerArn(found.id())))))
         .flatMap(answer -> answer.listeners().stream())
         .filter(listener -> listener.port() == port)
         .flatMap(listener -> listener.defaultActions().stream())
@@ -104,10 +101,9 @@ public final class UpstreamBalancer {
                 "DescribeLoadBalancers " + name,
                 elb -> elb.describeLoadBalancers(r -> r.loadBalancerNames(name))))
         .flatMap(answer -> answer.loadBalancerDescriptions().stream())
-        .filter(
-            found ->
-                isEndpoint(upstreamObject, found.dnsName())
-                    && ownsClassicBalancer(upstreamObject, name))
+        .filter(found ->
+            isEndpoint(upstreamObject, found.dnsName())
+                && ownsClassicBalancer(upstreamObject, name))
         .findFirst()
         .map(found -> PartOutcome.ready(name, Map.of("dnsName", found.dnsName(), "name", name)));
   }

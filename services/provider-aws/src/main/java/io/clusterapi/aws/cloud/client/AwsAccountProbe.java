@@ -78,29 +78,25 @@ public final class AwsAccountProbe implements AccountProbe {
     }
     // No work waits for another timeout.
     known.askAt = Long.MAX_VALUE;
-    return known.identity.invoke(
-        () -> ask(account, known).subscribe().with(_ -> {}, _ -> {}));
+    return known.identity.invoke(() -> ask(account, known).subscribe().with(_ -> {}, _ -> {}));
   }
 
   private Uni<AccountIdentity> ask(Account account, Answer answer) {
     Principals.Caller caller = answer.caller;
     return Uni.createFrom()
         .<String>deferred(() -> calls.accountId(account))
-        .onFailure(
-            failure ->
-                !CloudException.is(failure, Category.CREDENTIALS_REFUSED)
-                    && !CloudException.is(failure, Category.THROTTLED))
+        .onFailure(failure ->
+            !CloudException.is(failure, Category.CREDENTIALS_REFUSED)
+                && !CloudException.is(failure, Category.THROTTLED))
         .recoverWithNull()
-        .call(
-            () ->
-                calls
-                    .caller(account)
-                    .invoke(
-                        now -> {
-                          if (!now.equals(caller)) {
-                            throw AccountGuard.changed();
-                          }
-                        }))
+        .call(() ->
+            calls
+                .caller(account)
+                .invoke(now -> {
+                  if (!now.equals(caller)) {
+                    throw AccountGuard.changed();
+                  }
+                }))
         .map(number -> describe(number, caller))
         .onItemOrFailure()
         .invoke((identity, _) -> keep(account, answer, identity));

@@ -137,11 +137,10 @@ public final class AwsClients implements AutoCloseable {
         key ->
             configured(S3AsyncClient.builder(), key, Optional.empty())
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-                .serviceConfiguration(
-                    options ->
-                        options
-                            .pathStyleAccessEnabled(settings.endpoint().isPresent())
-                            .chunkedEncodingEnabled(false))
+                .serviceConfiguration(options ->
+                    options
+                        .pathStyleAccessEnabled(settings.endpoint().isPresent())
+                        .chunkedEncodingEnabled(false))
                 .build());
   }
 

@@ -226,13 +226,12 @@ public final class AwsFailures {
   /** The code by which AWS refused the keys themselves. Its message may quote the request. */
   static Optional<String> findRefusal(Throwable thrown) {
     return findDetails(thrown)
-        .filter(
-            error -> {
-              String said = String.valueOf(error.errorMessage());
-              return error.errorCode().equals("AuthFailure")
-                  ? said.contains(NOT_VALIDATED)
-                  : WRONG_KEYS.contains(error.errorCode()) && !WRONG_TIME.matcher(said).find();
-            })
+        .filter(error -> {
+          String said = String.valueOf(error.errorMessage());
+          return error.errorCode().equals("AuthFailure")
+              ? said.contains(NOT_VALIDATED)
+              : WRONG_KEYS.contains(error.errorCode()) && !WRONG_TIME.matcher(said).find();
+        })
         .map(AwsErrorDetails::errorCode);
   }
 

@@ -127,10 +127,8 @@ final class AwsPages<R> {
   private R joined(SdkResponse last) {
     SdkResponse.Builder whole = last.toBuilder();
     lists(last)
-        .forEach(
-            list ->
-                list.set(
-                    whole, pages.stream().<Object>flatMap(page -> items(list, page)).toList()));
+        .forEach(list ->
+            list.set(whole, pages.stream().<Object>flatMap(page -> items(list, page)).toList()));
     return (R) whole.build();
   }
 

@@ -96,10 +96,9 @@ final class Principals {
         ? own
         : () ->
             Optional.ofNullable(fetched.get(account))
-                .orElseThrow(
-                    () ->
-                        new IllegalStateException(
-                            "the credentials of %s have not been fetched".formatted(account)));
+                .orElseThrow(() ->
+                    new IllegalStateException(
+                        "the credentials of %s have not been fetched".formatted(account)));
   }
 
   private static boolean isOwn(Account account) {
@@ -192,17 +191,16 @@ final class Principals {
     Account from = AwsIdentity.of(role.sourceIdentityRef).in(account.scope());
     return ends(role, new HashSet<>(Set.of(identity.name())))
         .chain(() -> resolve(from))
-        .flatMap(
-            source -> {
-              String declared = source.declared() + json(role);
-              if (former.isPresent()
-                  && former.get().declared().equals(declared)
-                  && former.get().credential().equals(source.credential())) {
-                return Uni.createFrom().item(former.get());
-              }
-              return call(from, source, () -> assume(from, identity, role))
-                  .map(answer -> session(source, declared, answer));
-            });
+        .flatMap(source -> {
+          String declared = source.declared() + json(role);
+          if (former.isPresent()
+              && former.get().declared().equals(declared)
+              && former.get().credential().equals(source.credential())) {
+            return Uni.createFrom().item(former.get());
+          }
+          return call(from, source, () -> assume(from, identity, role))
+              .map(answer -> session(source, declared, answer));
+        });
   }
 
   private Principal session(Principal source, String declared, AssumeRoleResponse answer) {

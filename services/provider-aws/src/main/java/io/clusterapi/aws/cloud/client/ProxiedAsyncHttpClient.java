@@ -76,13 +76,12 @@ final class ProxiedAsyncHttpClient implements SdkAsyncHttpClient {
             .useEnvironmentVariableValues(false);
     proxy
         .map(ProxiedHttpClient::httpOnly)
-        .ifPresent(
-            one -> {
-              configuration.scheme("http").host(one.host()).port(one.port());
-              if (!one.user().isEmpty()) {
-                configuration.username(one.user()).password(one.password());
-              }
-            });
+        .ifPresent(one -> {
+          configuration.scheme("http").host(one.host()).port(one.port());
+          if (!one.user().isEmpty()) {
+            configuration.username(one.user()).password(one.password());
+          }
+        });
     return configuration.build();
   }
 

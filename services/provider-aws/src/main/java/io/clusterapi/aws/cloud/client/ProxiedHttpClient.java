@@ -67,17 +67,16 @@ public final class ProxiedHttpClient implements SdkHttpClient {
             .useEnvironmentVariableValues(false);
     proxy
         .map(ProxiedHttpClient::httpOnly)
-        .ifPresent(
-            one -> {
-              String host = one.host().contains(":") ? "[%s]".formatted(one.host()) : one.host();
-              configuration.endpoint(URI.create("http://%s:%d".formatted(host, one.port())));
-              if (!one.user().isEmpty()) {
-                configuration
-                    .username(one.user())
-                    .password(one.password())
-                    .preemptiveBasicAuthenticationEnabled(true);
-              }
-            });
+        .ifPresent(one -> {
+          String host = one.host().contains(":") ? "[%s]".formatted(one.host()) : one.host();
+          configuration.endpoint(URI.create("http://%s:%d".formatted(host, one.port())));
+          if (!one.user().isEmpty()) {
+            configuration
+                .username(one.user())
+                .password(one.password())
+                .preemptiveBasicAuthenticationEnabled(true);
+          }
+        });
     ApacheHttpClient.Builder builder = ApacheHttpClient.builder();
     outbound.trustManagers().ifPresent(trust -> builder.tlsTrustManagersProvider(() -> trust));
     return builder.proxyConfiguration(configuration.build()).buildWithDefaults(defaults);

@@ -28,10 +28,8 @@ public record PublicSubnets(List<RouteTable> tables) {
   public boolean contains(Subnet subnet) {
     Optional<RouteTable> own =
         tables.stream()
-            .filter(
-                table ->
-                    table.associations().stream()
-                        .anyMatch(a -> subnet.subnetId().equals(a.subnetId())))
+            .filter(table ->
+                table.associations().stream().anyMatch(a -> subnet.subnetId().equals(a.subnetId())))
             .findFirst();
     return AwsCalls.tagged(subnet.tags(), Map.of(AwsTags.ROLE, "public"))
         || own.or(() -> tables.stream().filter(PublicSubnets::isMain).findFirst()).stream()

@@ -106,8 +106,7 @@ public final class SharedLook {
     return found.stream()
         .filter(one -> part(tags.apply(one)).isPresent())
         .collect(
-            Collectors.toMap(
-                one -> part(tags.apply(one)).orElseThrow(), id, (first, _) -> first));
+            Collectors.toMap(one -> part(tags.apply(one)).orElseThrow(), id, (first, _) -> first));
   }
 
   private static Optional<String> part(List<Tag> tags) {

@@ -94,15 +94,14 @@ final class EksAccessEntryDriver implements PartDriver {
             AwsCalls.CREATE_WITH_TOKEN,
             "CreateAccessEntry " + entry.principalARN,
             eks ->
-                eks.createAccessEntry(
-                    r ->
-                        r.clusterName(cluster(attempt))
-                            .principalArn(entry.principalARN)
-                            .type(type(attempt))
-                            .username(entry.username)
-                            .kubernetesGroups(entry.kubernetesGroups)
-                            .clientRequestToken(EksDriver.token(attempt, "create"))
-                            .tags(attempt.parameters(EksParams.AccessEntry.class).tags())))
+                eks.createAccessEntry(r ->
+                    r.clusterName(cluster(attempt))
+                        .principalArn(entry.principalARN)
+                        .type(type(attempt))
+                        .username(entry.username)
+                        .kubernetesGroups(entry.kubernetesGroups)
+                        .clientRequestToken(EksDriver.token(attempt, "create"))
+                        .tags(attempt.parameters(EksParams.AccessEntry.class).tags())))
         .replaceWith(entry.principalARN);
   }
 
@@ -112,16 +111,15 @@ final class EksAccessEntryDriver implements PartDriver {
         .call(() -> EksDriver.requireOwnCluster(calls, attempt))
         .call(found -> updateUser(attempt, found))
         .call(found -> updatePolicies(attempt, found))
-        .call(
-            found ->
-                isOfPart(found, attempt)
-                    ? EksDriver.tag(
-                        calls,
-                        attempt,
-                        found.accessEntryArn(),
-                        found.tags(),
-                        attempt.parameters(EksParams.AccessEntry.class).tags())
-                    : Uni.createFrom().voidItem())
+        .call(found ->
+            isOfPart(found, attempt)
+                ? EksDriver.tag(
+                    calls,
+                    attempt,
+                    found.accessEntryArn(),
+                    found.tags(),
+                    attempt.parameters(EksParams.AccessEntry.class).tags())
+                : Uni.createFrom().voidItem())
         .replaceWith(PartOutcome.ready(principal, Map.of()));
   }
 
@@ -145,12 +143,11 @@ final class EksAccessEntryDriver implements PartDriver {
             AwsCalls.WRITE,
             "UpdateAccessEntry " + entry.principalARN,
             eks ->
-                eks.updateAccessEntry(
-                    r ->
-                        r.clusterName(cluster(attempt))
-                            .principalArn(entry.principalARN)
-                            .username(entry.username)
-                            .kubernetesGroups(groups)));
+                eks.updateAccessEntry(r ->
+                    r.clusterName(cluster(attempt))
+                        .principalArn(entry.principalARN)
+                        .username(entry.username)
+                        .kubernetesGroups(groups)));
   }
 
   /**
@@ -162,14 +159,13 @@ final class EksAccessEntryDriver implements PartDriver {
     Map<String, AccessScope> wanted = new TreeMap<>();
     Stream.ofNullable(declared(attempt).accessPolicies)
         .flatMap(List::stream)
-        .forEach(
-            policy ->
-                wanted.put(
-                    policy.policyARN,
-                    AccessScope.builder()
-                        .type(Objects.toString(policy.accessScope.type, "cluster"))
-                        .namespaces(policy.accessScope.namespaces)
-                        .build()));
+        .forEach(policy ->
+            wanted.put(
+                policy.policyARN,
+                AccessScope.builder()
+                    .type(Objects.toString(policy.accessScope.type, "cluster"))
+                    .namespaces(policy.accessScope.namespaces)
+                    .build()));
     return calls
         .eks(
             attempt.account(),
@@ -178,63 +174,57 @@ final class EksAccessEntryDriver implements PartDriver {
             eks ->
                 eks.listAssociatedAccessPolicies(
                     r -> r.clusterName(cluster(attempt)).principalArn(principal)))
-        .flatMap(
-            answer -> {
-              Uni<?> steps = Uni.createFrom().voidItem();
-              for (AssociatedAccessPolicy policy : answer.associatedAccessPolicies()) {
-                if (!wanted.containsKey(policy.policyArn())
-                    && EksDriver.isMine(found.tags(), attempt)) {
-                  steps =
-                      steps.call(
-                          () ->
-                              LimitedCalls.unlessGone(
-                                  calls.eks(
-                                      attempt.account(),
-                                      AwsCalls.WRITE,
-                                      "DisassociateAccessPolicy " + policy.policyArn(),
-                                      eks ->
-                                          eks.disassociateAccessPolicy(
-                                              r ->
-                                                  r.clusterName(cluster(attempt))
-                                                      .principalArn(principal)
-                                                      .policyArn(policy.policyArn())))));
-                }
-              }
-              for (Map.Entry<String, AccessScope> policy : wanted.entrySet()) {
-                steps =
-                    steps.call(
-                        () ->
-                            calls.eks(
-                                attempt.account(),
-                                AwsCalls.WRITE,
-                                "AssociateAccessPolicy " + policy.getKey(),
-                                eks ->
-                                    eks.associateAccessPolicy(
-                                        r ->
-                                            r.clusterName(cluster(attempt))
-                                                .principalArn(principal)
-                                                .policyArn(policy.getKey())
-                                                .accessScope(policy.getValue()))));
-              }
-              return steps;
-            });
+        .flatMap(answer -> {
+          Uni<?> steps = Uni.createFrom().voidItem();
+          for (AssociatedAccessPolicy policy : answer.associatedAccessPolicies()) {
+            if (!wanted.containsKey(policy.policyArn())
+                && EksDriver.isMine(found.tags(), attempt)) {
+              steps =
+                  steps.call(() ->
+                      LimitedCalls.unlessGone(
+                          calls.eks(
+                              attempt.account(),
+                              AwsCalls.WRITE,
+                              "DisassociateAccessPolicy " + policy.policyArn(),
+                              eks ->
+                                  eks.disassociateAccessPolicy(r ->
+                                      r.clusterName(cluster(attempt))
+                                          .principalArn(principal)
+                                          .policyArn(policy.policyArn())))));
+            }
+          }
+          for (Map.Entry<String, AccessScope> policy : wanted.entrySet()) {
+            steps =
+                steps.call(() ->
+                    calls.eks(
+                        attempt.account(),
+                        AwsCalls.WRITE,
+                        "AssociateAccessPolicy " + policy.getKey(),
+                        eks ->
+                            eks.associateAccessPolicy(r ->
+                                r.clusterName(cluster(attempt))
+                                    .principalArn(principal)
+                                    .policyArn(policy.getKey())
+                                    .accessScope(policy.getValue()))));
+          }
+          return steps;
+        });
   }
 
   /** Only an entry that this part has made is deleted, not that of a node role. */
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String principal) {
     return describe(attempt, principal)
-        .call(
-            found ->
-                isOfPart(found, attempt)
-                    ? calls.eks(
-                        attempt.account(),
-                        AwsCalls.WRITE,
-                        "DeleteAccessEntry " + principal,
-                        eks ->
-                            eks.deleteAccessEntry(
-                                r -> r.clusterName(cluster(attempt)).principalArn(principal)))
-                    : Uni.createFrom().voidItem())
+        .call(found ->
+            isOfPart(found, attempt)
+                ? calls.eks(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "DeleteAccessEntry " + principal,
+                    eks ->
+                        eks.deleteAccessEntry(
+                            r -> r.clusterName(cluster(attempt)).principalArn(principal)))
+                : Uni.createFrom().voidItem())
         .replaceWith(PartOutcome.gone());
   }
 

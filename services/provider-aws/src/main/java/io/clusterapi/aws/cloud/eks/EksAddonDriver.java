@@ -72,16 +72,15 @@ final class EksAddonDriver extends EksDriver {
             AwsCalls.CREATE_WITH_TOKEN,
             "CreateAddon " + declared.name + " " + declared.version,
             eks ->
-                eks.createAddon(
-                    r ->
-                        r.clusterName(attempt.input(EksKinds.KEY_CLUSTER))
-                            .addonName(declared.name)
-                            .addonVersion(declared.version)
-                            .configurationValues(declared.configuration)
-                            .serviceAccountRoleArn(declared.serviceAccountRoleARN)
-                            .resolveConflicts(resolution(declared))
-                            .clientRequestToken(token(attempt, "create"))
-                            .tags(wanted.tags())))
+                eks.createAddon(r ->
+                    r.clusterName(attempt.input(EksKinds.KEY_CLUSTER))
+                        .addonName(declared.name)
+                        .addonVersion(declared.version)
+                        .configurationValues(declared.configuration)
+                        .serviceAccountRoleArn(declared.serviceAccountRoleARN)
+                        .resolveConflicts(resolution(declared))
+                        .clientRequestToken(token(attempt, "create"))
+                        .tags(wanted.tags())))
         .replaceWith(id(attempt));
   }
 
@@ -91,12 +90,11 @@ final class EksAddonDriver extends EksDriver {
     return describe(attempt.account(), id)
         .call(() -> requireOwnCluster(calls, attempt))
         .call(addon -> tag(calls, attempt, addon.addonArn(), addon.tags(), wanted.tags()))
-        .flatMap(
-            addon ->
-                isSettled(addon) && differs(addon, wanted)
-                    ? update(attempt, addon, wanted.declared())
-                        .replaceWith(PartOutcome.pending(id, attributes(addon)))
-                    : Uni.createFrom().item(new PartOutcome(id, works(addon), attributes(addon))));
+        .flatMap(addon ->
+            isSettled(addon) && differs(addon, wanted)
+                ? update(attempt, addon, wanted.declared())
+                    .replaceWith(PartOutcome.pending(id, attributes(addon)))
+                : Uni.createFrom().item(new PartOutcome(id, works(addon), attributes(addon))));
   }
 
   private Uni<?> update(PartTry attempt, Addon addon, AWSManagedControlPlaneSpec.Addon declared) {
@@ -105,15 +103,14 @@ final class EksAddonDriver extends EksDriver {
         AwsCalls.CREATE_WITH_TOKEN,
         "UpdateAddon " + declared.name + " " + declared.version,
         eks ->
-            eks.updateAddon(
-                r ->
-                    r.clusterName(addon.clusterName())
-                        .addonName(declared.name)
-                        .addonVersion(declared.version)
-                        .configurationValues(configuration(declared.configuration))
-                        .serviceAccountRoleArn(declared.serviceAccountRoleARN)
-                        .resolveConflicts(resolution(declared))
-                        .clientRequestToken(token(attempt, "update"))));
+            eks.updateAddon(r ->
+                r.clusterName(addon.clusterName())
+                    .addonName(declared.name)
+                    .addonVersion(declared.version)
+                    .configurationValues(configuration(declared.configuration))
+                    .serviceAccountRoleArn(declared.serviceAccountRoleARN)
+                    .resolveConflicts(resolution(declared))
+                    .clientRequestToken(token(attempt, "update"))));
   }
 
   @Override
@@ -125,22 +122,18 @@ final class EksAddonDriver extends EksDriver {
             .orElse(null);
     // Another owner may have created a cluster of the same name since.
     return describeCluster(attempt.account(), names[0])
-        .chain(
-            cluster ->
-                isMine(cluster.tags(), attempt)
-                    ? calls
-                        .eks(
-                            attempt.account(),
-                            AwsCalls.WRITE,
-                            "DeleteAddon " + names[1],
-                            eks ->
-                                eks.deleteAddon(
-                                    r ->
-                                        r.clusterName(names[0])
-                                            .addonName(names[1])
-                                            .preserve(preserve)))
-                        .replaceWith(PartOutcome.going(id))
-                    : Uni.createFrom().item(PartOutcome.gone()));
+        .chain(cluster ->
+            isMine(cluster.tags(), attempt)
+                ? calls
+                    .eks(
+                        attempt.account(),
+                        AwsCalls.WRITE,
+                        "DeleteAddon " + names[1],
+                        eks ->
+                            eks.deleteAddon(r ->
+                                r.clusterName(names[0]).addonName(names[1]).preserve(preserve)))
+                    .replaceWith(PartOutcome.going(id))
+                : Uni.createFrom().item(PartOutcome.gone()));
   }
 
   /** An add-on whose update has failed still runs, so it is shown and not replaced. */
@@ -148,34 +141,26 @@ final class EksAddonDriver extends EksDriver {
   protected Uni<Sighting> sight(Account account, PartWatchRequest part) {
     return describe(account, part.id())
         .invoke(addon -> rejectSuccessor(addon.tags(), part))
-        .map(
-            addon -> {
-              String problem =
-                  "EKS reports %s: %s".formatted(addon.statusAsString(), issues(addon));
-              return switch (addon.status()) {
-                case CREATE_FAILED, DELETE_FAILED ->
-                    Sighting.broken(part.id(), "AddonFailed", problem);
-                case UPDATE_FAILED ->
-                    new Sighting(
+        .map(addon -> {
+          String problem = "EKS reports %s: %s".formatted(addon.statusAsString(), issues(addon));
+          return switch (addon.status()) {
+            case CREATE_FAILED, DELETE_FAILED -> Sighting.broken(part.id(), "AddonFailed", problem);
+            case UPDATE_FAILED ->
+                new Sighting(
+                    part.id(), Presence.READY, attributes(addon), false, "AddonFailed", problem);
+            default ->
+                works(addon)
+                        && AwsCalls.applied(part, EksParams.Addon.class)
+                            .filter(wanted -> differs(addon, wanted))
+                            .isPresent()
+                    ? Sighting.drift(
+                        part.id(), attributes(addon), "the add-on differs from the spec")
+                    : Sighting.of(
                         part.id(),
-                        Presence.READY,
-                        attributes(addon),
-                        false,
-                        "AddonFailed",
-                        problem);
-                default ->
-                    works(addon)
-                            && AwsCalls.applied(part, EksParams.Addon.class)
-                                .filter(wanted -> differs(addon, wanted))
-                                .isPresent()
-                        ? Sighting.drift(
-                            part.id(), attributes(addon), "the add-on differs from the spec")
-                        : Sighting.of(
-                            part.id(),
-                            works(addon) ? Presence.READY : Presence.PENDING,
-                            attributes(addon));
-              };
-            });
+                        works(addon) ? Presence.READY : Presence.PENDING,
+                        attributes(addon));
+          };
+        });
   }
 
   /** CoreDNS is degraded until the cluster has nodes. */

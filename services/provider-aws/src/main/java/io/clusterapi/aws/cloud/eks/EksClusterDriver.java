@@ -45,11 +45,10 @@ final class EksClusterDriver extends EksDriver {
   public Uni<Optional<String>> find(PartTry attempt) {
     return LimitedCalls.absentIfUnknown(
             describeCluster(attempt.account(), attempt.parameters(EksParams.Cluster.class).name()))
-        .map(
-            found ->
-                Optional.ofNullable(found)
-                    .filter(cluster -> isMine(cluster.tags(), attempt))
-                    .map(Cluster::name));
+        .map(found ->
+            Optional.ofNullable(found)
+                .filter(cluster -> isMine(cluster.tags(), attempt))
+                .map(Cluster::name));
   }
 
   @Override
@@ -69,16 +68,14 @@ final class EksClusterDriver extends EksDriver {
                     .subnetIds(wanted.subnets().stream().map(attempt::input).toList())
                     .securityGroupIds(attempt.input(wanted.securityGroup()))
                     .build())
-            .kubernetesNetworkConfig(
-                network ->
-                    network
-                        .ipFamily(wanted.ipv6() ? IpFamily.IPV6 : IpFamily.IPV4)
-                        .serviceIpv4Cidr(wanted.serviceRange()))
-            .accessConfig(
-                access ->
-                    access
-                        .authenticationMode(settings.authenticationMode())
-                        .bootstrapClusterCreatorAdminPermissions(wanted.creatorIsAdmin()))
+            .kubernetesNetworkConfig(network ->
+                network
+                    .ipFamily(wanted.ipv6() ? IpFamily.IPV6 : IpFamily.IPV4)
+                    .serviceIpv4Cidr(wanted.serviceRange()))
+            .accessConfig(access ->
+                access
+                    .authenticationMode(settings.authenticationMode())
+                    .bootstrapClusterCreatorAdminPermissions(wanted.creatorIsAdmin()))
             .bootstrapSelfManagedAddons(wanted.addons());
     if (settings.logs() != null) {
       request.logging(EksSettingsDriver.logging(settings));
@@ -94,13 +91,12 @@ final class EksClusterDriver extends EksDriver {
     }
     return names
         .refuseNamesakes(attempt, wanted.name())
-        .chain(
-            () ->
-                calls.eks(
-                    attempt.account(),
-                    AwsCalls.CREATE_WITH_TOKEN,
-                    "CreateCluster " + wanted.name(),
-                    eks -> eks.createCluster(request.build())))
+        .chain(() ->
+            calls.eks(
+                attempt.account(),
+                AwsCalls.CREATE_WITH_TOKEN,
+                "CreateCluster " + wanted.name(),
+                eks -> eks.createCluster(request.build())))
         .map(answer -> answer.cluster().name())
         .onFailure(failure -> CloudException.is(failure, Category.IN_USE))
         .transform(_ -> EksNameDriver.taken(wanted.name()));
@@ -115,65 +111,61 @@ final class EksClusterDriver extends EksDriver {
             : Uni.createFrom().voidItem();
     return alone
         .chain(() -> describeOwn(attempt, name))
-        .call(
-            cluster ->
-                tag(
-                    calls,
-                    attempt,
-                    cluster.arn(),
-                    cluster.tags(),
-                    attempt.parameters(EksParams.Cluster.class).tags()))
+        .call(cluster ->
+            tag(
+                calls,
+                attempt,
+                cluster.arn(),
+                cluster.tags(),
+                attempt.parameters(EksParams.Cluster.class).tags()))
         .map(cluster -> new PartOutcome(name, runs(cluster), attributes(cluster)));
   }
 
   /** The name alone proves nothing: somebody may have replaced the cluster by one of their own. */
   private Uni<Cluster> describeOwn(PartTry attempt, String name) {
     return describeCluster(attempt.account(), name)
-        .invoke(
-            cluster -> {
-              if (!isMine(cluster.tags(), attempt)) {
-                throw AwsFailures.exception(
-                    Category.ENDED,
-                    "The EKS cluster "
-                        + name
-                        + " no longer has the ownership tag "
-                        + AwsTags.OWNER_UID
-                        + " of this object");
-              }
-            });
+        .invoke(cluster -> {
+          if (!isMine(cluster.tags(), attempt)) {
+            throw AwsFailures.exception(
+                Category.ENDED,
+                "The EKS cluster "
+                    + name
+                    + " no longer has the ownership tag "
+                    + AwsTags.OWNER_UID
+                    + " of this object");
+          }
+        });
   }
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String name) {
     return describeOwn(attempt, name)
-        .call(
-            cluster ->
-                cluster.status() == ClusterStatus.DELETING
-                    ? Uni.createFrom().voidItem()
-                    : calls.eks(
-                        attempt.account(),
-                        AwsCalls.WRITE,
-                        "DeleteCluster " + name,
-                        eks -> eks.deleteCluster(r -> r.name(name))))
+        .call(cluster ->
+            cluster.status() == ClusterStatus.DELETING
+                ? Uni.createFrom().voidItem()
+                : calls.eks(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "DeleteCluster " + name,
+                    eks -> eks.deleteCluster(r -> r.name(name))))
         .replaceWith(PartOutcome.going(name));
   }
 
   @Override
   protected Uni<Sighting> sight(Account account, PartWatchRequest part) {
     return describeCluster(account, part.id())
-        .map(
-            cluster -> {
-              if (!part.mark().equals(cluster.tags().get(AwsTags.OWNER_UID))) {
-                return Sighting.of(part.id(), Presence.UNKNOWN, Map.of());
-              }
-              return cluster.status() == ClusterStatus.FAILED
-                  ? Sighting.broken(
-                      part.id(), "ClusterFailed", "EKS reports that the cluster has failed")
-                  : Sighting.of(
-                      part.id(),
-                      runs(cluster) ? Presence.READY : Presence.PENDING,
-                      attributes(cluster));
-            });
+        .map(cluster -> {
+          if (!part.mark().equals(cluster.tags().get(AwsTags.OWNER_UID))) {
+            return Sighting.of(part.id(), Presence.UNKNOWN, Map.of());
+          }
+          return cluster.status() == ClusterStatus.FAILED
+              ? Sighting.broken(
+                  part.id(), "ClusterFailed", "EKS reports that the cluster has failed")
+              : Sighting.of(
+                  part.id(),
+                  runs(cluster) ? Presence.READY : Presence.PENDING,
+                  attributes(cluster));
+        });
   }
 
   private static boolean runs(Cluster cluster) {
@@ -194,11 +186,10 @@ final class EksClusterDriver extends EksDriver {
             Objects.toString(cluster.resourcesVpcConfig().clusterSecurityGroupId(), ""),
         EksParams.SERVICE_RANGE,
             network
-                .map(
-                    found ->
-                        found.ipFamily() == IpFamily.IPV6
-                            ? found.serviceIpv6Cidr()
-                            : found.serviceIpv4Cidr())
+                .map(found ->
+                    found.ipFamily() == IpFamily.IPV6
+                        ? found.serviceIpv6Cidr()
+                        : found.serviceIpv4Cidr())
                 .orElse(""),
         EksParams.ISSUER,
             Optional.ofNullable(cluster.identity())

@@ -61,10 +61,9 @@ abstract class EksDriver implements PartDriver {
     return Multi.createFrom()
         .iterable(parts)
         .onItem()
-        .transformToUniAndConcatenate(
-            part ->
-                LimitedCalls.absentIfUnknown(sight(account, part))
-                    .replaceIfNullWith(() -> Sighting.of(part.id(), Presence.UNKNOWN, Map.of())))
+        .transformToUniAndConcatenate(part ->
+            LimitedCalls.absentIfUnknown(sight(account, part))
+                .replaceIfNullWith(() -> Sighting.of(part.id(), Presence.UNKNOWN, Map.of())))
         .collect()
         .asList();
   }
@@ -87,16 +86,15 @@ abstract class EksDriver implements PartDriver {
   static Uni<Cluster> requireOwnCluster(AwsCalls calls, PartTry attempt) {
     String name = attempt.input(EksKinds.KEY_CLUSTER);
     return describeCluster(calls, attempt.account(), name)
-        .invoke(
-            cluster -> {
-              if (!isMine(cluster.tags(), attempt)) {
-                throw AwsFailures.exception(
-                    Category.NOT_YET,
-                    ("The EKS cluster %s does not have this object's ownership tag %s, so"
-                            + " the provider does not modify it")
-                        .formatted(name, AwsTags.OWNER_UID));
-              }
-            });
+        .invoke(cluster -> {
+          if (!isMine(cluster.tags(), attempt)) {
+            throw AwsFailures.exception(
+                Category.NOT_YET,
+                ("The EKS cluster %s does not have this object's ownership tag %s, so"
+                        + " the provider does not modify it")
+                    .formatted(name, AwsTags.OWNER_UID));
+          }
+        });
   }
 
   /** Fails an observation as "not found" if these tags name another owner. */
@@ -123,23 +121,21 @@ abstract class EksDriver implements PartDriver {
     Uni<?> steps = Uni.createFrom().voidItem();
     if (!removed.isEmpty()) {
       steps =
-          steps.call(
-              () ->
-                  calls.eks(
-                      attempt.account(),
-                      AwsCalls.WRITE,
-                      "UntagResource " + arn,
-                      eks -> eks.untagResource(r -> r.resourceArn(arn).tagKeys(removed))));
+          steps.call(() ->
+              calls.eks(
+                  attempt.account(),
+                  AwsCalls.WRITE,
+                  "UntagResource " + arn,
+                  eks -> eks.untagResource(r -> r.resourceArn(arn).tagKeys(removed))));
     }
     if (!found.entrySet().containsAll(wanted.entrySet())) {
       steps =
-          steps.call(
-              () ->
-                  calls.eks(
-                      attempt.account(),
-                      AwsCalls.WRITE,
-                      "TagResource " + arn,
-                      eks -> eks.tagResource(r -> r.resourceArn(arn).tags(wanted))));
+          steps.call(() ->
+              calls.eks(
+                  attempt.account(),
+                  AwsCalls.WRITE,
+                  "TagResource " + arn,
+                  eks -> eks.tagResource(r -> r.resourceArn(arn).tags(wanted))));
     }
     return steps.replaceWithVoid();
   }

@@ -64,15 +64,14 @@ final class EksIdentityProviderDriver extends EksDriver {
                 eks.describeIdentityProviderConfig(
                     r -> r.clusterName(cluster(id)).identityProviderConfig(reference(id))))
         .map(answer -> answer.identityProviderConfig().oidc())
-        .invoke(
-            found -> {
-              if (!mark.equals(found.tags().get(AwsTags.OWNER_UID))
-                  || !key.equals(found.tags().get(AwsTags.PART))) {
-                throw AwsFailures.exception(
-                    Category.NOT_FOUND,
-                    "The identity provider " + id + " does not have this object's ownership tags");
-              }
-            });
+        .invoke(found -> {
+          if (!mark.equals(found.tags().get(AwsTags.OWNER_UID))
+              || !key.equals(found.tags().get(AwsTags.PART))) {
+            throw AwsFailures.exception(
+                Category.NOT_FOUND,
+                "The identity provider " + id + " does not have this object's ownership tags");
+          }
+        });
   }
 
   private Uni<OidcIdentityProviderConfig> describe(PartTry attempt, String id) {
@@ -110,12 +109,11 @@ final class EksIdentityProviderDriver extends EksDriver {
             AwsCalls.CREATE_WITH_TOKEN,
             "AssociateIdentityProviderConfig for spec.oidcIdentityProviderConfig",
             eks ->
-                eks.associateIdentityProviderConfig(
-                    r ->
-                        r.clusterName(attempt.input(EksKinds.KEY_CLUSTER))
-                            .oidc(issuer)
-                            .tags(wanted.tags())
-                            .clientRequestToken(token(attempt, "create"))))
+                eks.associateIdentityProviderConfig(r ->
+                    r.clusterName(attempt.input(EksKinds.KEY_CLUSTER))
+                        .oidc(issuer)
+                        .tags(wanted.tags())
+                        .clientRequestToken(token(attempt, "create"))))
         .replaceWith(id(attempt));
   }
 
@@ -134,31 +132,28 @@ final class EksIdentityProviderDriver extends EksDriver {
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return describe(attempt, id)
-        .call(
-            found ->
-                found.status() == ConfigStatus.DELETING
-                    ? Uni.createFrom().voidItem()
-                    : calls.eks(
-                        attempt.account(),
-                        AwsCalls.CREATE_WITH_TOKEN,
-                        "DisassociateIdentityProviderConfig " + id,
-                        eks ->
-                            eks.disassociateIdentityProviderConfig(
-                                r ->
-                                    r.clusterName(cluster(id))
-                                        .identityProviderConfig(reference(id))
-                                        .clientRequestToken(token(attempt, "delete")))))
+        .call(found ->
+            found.status() == ConfigStatus.DELETING
+                ? Uni.createFrom().voidItem()
+                : calls.eks(
+                    attempt.account(),
+                    AwsCalls.CREATE_WITH_TOKEN,
+                    "DisassociateIdentityProviderConfig " + id,
+                    eks ->
+                        eks.disassociateIdentityProviderConfig(r ->
+                            r.clusterName(cluster(id))
+                                .identityProviderConfig(reference(id))
+                                .clientRequestToken(token(attempt, "delete")))))
         .replaceWith(PartOutcome.going(id));
   }
 
   @Override
   protected Uni<Sighting> sight(Account account, PartWatchRequest part) {
     return describe(account, part.id(), part.mark(), part.key())
-        .map(
-            found ->
-                Sighting.of(
-                    part.id(),
-                    found.status() == ConfigStatus.ACTIVE ? Presence.READY : Presence.PENDING,
-                    Map.of()));
+        .map(found ->
+            Sighting.of(
+                part.id(),
+                found.status() == ConfigStatus.ACTIVE ? Presence.READY : Presence.PENDING,
+                Map.of()));
   }
 }

@@ -59,17 +59,16 @@ final class EksKubeconfigDriver extends KubeconfigDriver {
     }
     return requireOwnCluster(attempt, wanted.cluster())
         .chain(() -> calls.signEksToken(attempt.account(), wanted.cluster()))
-        .map(
-            token ->
-                new Contents(
-                    Map.of(
-                        "value",
-                        render(wanted, user -> user.put("token", token.value())),
-                        "relative",
-                        render(wanted, user -> user.put("tokenFile", "./" + TOKEN_FILE)),
-                        TOKEN_FILE,
-                        token.value()),
-                    renewAt(clock.instant().plus(token.renewAfter()))));
+        .map(token ->
+            new Contents(
+                Map.of(
+                    "value",
+                    render(wanted, user -> user.put("token", token.value())),
+                    "relative",
+                    render(wanted, user -> user.put("tokenFile", "./" + TOKEN_FILE)),
+                    TOKEN_FILE,
+                    token.value()),
+                renewAt(clock.instant().plus(token.renewAfter()))));
   }
 
   /**
@@ -86,18 +85,17 @@ final class EksKubeconfigDriver extends KubeconfigDriver {
                 AwsCalls.READ,
                 "DescribeCluster " + name,
                 eks -> eks.describeCluster(r -> r.name(name))))
-        .invoke(
-            found -> {
-              if (found == null || !EksDriver.isMine(found.cluster().tags(), attempt)) {
-                throw AwsFailures.exception(
-                    Category.NOT_YET,
-                    ("spec.identityRef: the identity's AWS account has no EKS cluster %s that belongs to this"
-                            + " object, so the provider cannot issue a kubeconfig token: use an identity for the"
-                            + " account that contains the cluster")
-                        .formatted(name));
-              }
-              seenIn.put(attempt.owner().mark(), attempt.account());
-            })
+        .invoke(found -> {
+          if (found == null || !EksDriver.isMine(found.cluster().tags(), attempt)) {
+            throw AwsFailures.exception(
+                Category.NOT_YET,
+                ("spec.identityRef: the identity's AWS account has no EKS cluster %s that belongs to this"
+                        + " object, so the provider cannot issue a kubeconfig token: use an identity for the"
+                        + " account that contains the cluster")
+                    .formatted(name));
+          }
+          seenIn.put(attempt.owner().mark(), attempt.account());
+        })
         .replaceWithVoid();
   }
 

@@ -37,12 +37,11 @@ public final class EksNameDriver extends LookedUpDriver {
   public Uni<Optional<String>> find(PartTry attempt) {
     String name = attempt.parameters(Params.FreeName.class).name();
     return exists(attempt.account(), name)
-        .invoke(
-            exists -> {
-              if (exists) {
-                throw taken(name);
-              }
-            })
+        .invoke(exists -> {
+          if (exists) {
+            throw taken(name);
+          }
+        })
         .chain(() -> refuseNamesakes(attempt, name))
         .replaceWith(Optional.of(name));
   }
@@ -70,25 +69,23 @@ public final class EksNameDriver extends LookedUpDriver {
         .filter(region -> !region.equals(own.scope()))
         .filter(region -> Regions.partition(region).equals(Regions.partition(own.scope())))
         .onItem()
-        .transformToUniAndConcatenate(
-            region ->
-                exists(new Account(region, own.identity()), name)
-                    .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
-                    .recoverWithItem(false))
-        .invoke(
-            exists -> {
-              if (exists) {
-                throw CloudException.of(
-                    Category.ALREADY_EXISTS,
-                    Diagnosis.at(
-                            "spec.eksClusterName",
-                            ("a Cluster in another namespace already uses the EKS cluster name %s in this AWS account."
-                                    + " EKS tokens are tied to the name and not to the region, so one token would give access"
-                                    + " to both clusters")
-                                .formatted(name))
-                        .fix("create the AWSManagedControlPlane with another name"));
-              }
-            })
+        .transformToUniAndConcatenate(region ->
+            exists(new Account(region, own.identity()), name)
+                .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
+                .recoverWithItem(false))
+        .invoke(exists -> {
+          if (exists) {
+            throw CloudException.of(
+                Category.ALREADY_EXISTS,
+                Diagnosis.at(
+                        "spec.eksClusterName",
+                        ("a Cluster in another namespace already uses the EKS cluster name %s in this AWS account."
+                                + " EKS tokens are tied to the name and not to the region, so one token would give access"
+                                + " to both clusters")
+                            .formatted(name))
+                    .fix("create the AWSManagedControlPlane with another name"));
+          }
+        })
         .onItem()
         .ignoreAsUni();
   }

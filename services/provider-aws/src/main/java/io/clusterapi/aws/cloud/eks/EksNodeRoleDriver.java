@@ -54,16 +54,12 @@ final class EksNodeRoleDriver extends EksDriver {
     EksParams.NodeRole wanted = attempt.parameters(EksParams.NodeRole.class);
     String key = attempt.clusterKey().namespace() + "/" + attempt.clusterKey().cluster();
     return findRole(attempt.account(), wanted.profile().replaceFirst(".*/", ""))
-        .call(
-            role ->
-                wanted.byEntry()
-                    ? requireOwnCluster(calls, attempt)
-                        .call(() -> admitByEntry(attempt, cluster, role))
-                    : admitByMapping(attempt, role))
-        .map(
-            role ->
-                PartOutcome.ready(
-                    cluster, Map.of(EksParams.ROLE, role, EksParams.CLUSTER_KEY, key)));
+        .call(role ->
+            wanted.byEntry()
+                ? requireOwnCluster(calls, attempt).call(() -> admitByEntry(attempt, cluster, role))
+                : admitByMapping(attempt, role))
+        .map(role ->
+            PartOutcome.ready(cluster, Map.of(EksParams.ROLE, role, EksParams.CLUSTER_KEY, key)));
   }
 
   private Uni<?> admitByEntry(PartTry attempt, String cluster, String role) {
@@ -71,27 +67,25 @@ final class EksNodeRoleDriver extends EksDriver {
         .onItem()
         .ifNull()
         .switchTo(() -> createEntry(attempt, cluster, role))
-        .invoke(
-            entry -> {
-              if (!admitsNodes(entry)) {
-                throw AwsFailures.exception(
-                    Category.NOT_YET,
-                    ("spec.accessEntries: workers with the IAM role %s need an access entry of type"
-                            + " ec2_linux, but the role's entry has the type %s: remove that entry, so that the"
-                            + " provider can create the correct one")
-                        .formatted(role, entry.type().toLowerCase(Locale.ROOT)));
-              }
-            })
-        .call(
-            entry ->
-                EksAccessEntryDriver.isOfPart(entry, attempt)
-                    ? tag(
-                        calls,
-                        attempt,
-                        entry.accessEntryArn(),
-                        entry.tags(),
-                        attempt.parameters(EksParams.NodeRole.class).tags())
-                    : Uni.createFrom().voidItem());
+        .invoke(entry -> {
+          if (!admitsNodes(entry)) {
+            throw AwsFailures.exception(
+                Category.NOT_YET,
+                ("spec.accessEntries: workers with the IAM role %s need an access entry of type"
+                        + " ec2_linux, but the role's entry has the type %s: remove that entry, so that the"
+                        + " provider can create the correct one")
+                    .formatted(role, entry.type().toLowerCase(Locale.ROOT)));
+          }
+        })
+        .call(entry ->
+            EksAccessEntryDriver.isOfPart(entry, attempt)
+                ? tag(
+                    calls,
+                    attempt,
+                    entry.accessEntryArn(),
+                    entry.tags(),
+                    attempt.parameters(EksParams.NodeRole.class).tags())
+                : Uni.createFrom().voidItem());
   }
 
   /** Null if the role has none. */
@@ -130,16 +124,15 @@ final class EksNodeRoleDriver extends EksDriver {
             attempt,
             objects -> objects.editConfigMap(AwsAuth.NAME, map -> AwsAuth.admitNodes(map, role)))
         .chain(() -> isMapped(attempt.clusterKey(), role))
-        .invoke(
-            mapped -> {
-              if (!mapped) {
-                throw AwsFailures.exception(
-                    Category.NOT_YET,
-                    ("spec.iamAuthenticatorConfig: workers with the role %s need the group %s, which is"
-                            + " missing from the role's entry in aws-auth: add the group, or remove that entry")
-                        .formatted(role, EksWorkers.NODES));
-              }
-            })
+        .invoke(mapped -> {
+          if (!mapped) {
+            throw AwsFailures.exception(
+                Category.NOT_YET,
+                ("spec.iamAuthenticatorConfig: workers with the role %s need the group %s, which is"
+                        + " missing from the role's entry in aws-auth: add the group, or remove that entry")
+                    .formatted(role, EksWorkers.NODES));
+          }
+        })
         .replaceWithVoid();
   }
 
@@ -172,14 +165,13 @@ final class EksNodeRoleDriver extends EksDriver {
       String[] key = part.attributes().get(EksParams.CLUSTER_KEY).split("/", 2);
       admitted = isMapped(new ClusterKey(key[0], key[1]), role);
     }
-    return admitted.map(
-        found ->
-            found
-                ? Sighting.of(part.id(), Presence.READY, Map.of())
-                : Sighting.drift(
-                    part.id(),
-                    Map.of(),
-                    "the workers' IAM role is not authorized to register Nodes in the EKS cluster"));
+    return admitted.map(found ->
+        found
+            ? Sighting.of(part.id(), Presence.READY, Map.of())
+            : Sighting.drift(
+                part.id(),
+                Map.of(),
+                "the workers' IAM role is not authorized to register Nodes in the EKS cluster"));
   }
 
   /**
@@ -193,21 +185,19 @@ final class EksNodeRoleDriver extends EksDriver {
                     AwsCalls.READ,
                     "GetInstanceProfile " + profile,
                     iam -> iam.getInstanceProfile(r -> r.instanceProfileName(profile)))
-                .map(
-                    answer ->
-                        answer.instanceProfile().roles().stream()
-                            .map(role -> role.arn())
-                            .findFirst()
-                            .orElse(null)))
+                .map(answer ->
+                    answer.instanceProfile().roles().stream()
+                        .map(role -> role.arn())
+                        .findFirst()
+                        .orElse(null)))
         .onItem()
         .ifNull()
-        .failWith(
-            () ->
-                AwsFailures.exception(
-                    Category.NOT_YET,
-                    ("iamInstanceProfile: the instance profile %s does not exist or has no"
-                            + " IAM role: create it with a role")
-                        .formatted(profile)))
+        .failWith(() ->
+            AwsFailures.exception(
+                Category.NOT_YET,
+                ("iamInstanceProfile: the instance profile %s does not exist or has no"
+                        + " IAM role: create it with a role")
+                    .formatted(profile)))
         .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
         .recoverWithUni(() -> findRoleOfSameName(account, profile));
   }
@@ -223,14 +213,13 @@ final class EksNodeRoleDriver extends EksDriver {
                 .map(answer -> answer.role().arn()))
         .onItem()
         .ifNull()
-        .failWith(
-            () ->
-                AwsFailures.exception(
-                    Category.UNAUTHORIZED,
-                    ("iamInstanceProfile: the provider has no permission to read the instance profile %s, and"
-                            + " found no IAM role of the same name to use instead: allow iam:GetInstanceProfile in the"
-                            + " provider's IAM policy")
-                        .formatted(profile)));
+        .failWith(() ->
+            AwsFailures.exception(
+                Category.UNAUTHORIZED,
+                ("iamInstanceProfile: the provider has no permission to read the instance profile %s, and"
+                        + " found no IAM role of the same name to use instead: allow iam:GetInstanceProfile in the"
+                        + " provider's IAM policy")
+                    .formatted(profile)));
   }
 
   @Override

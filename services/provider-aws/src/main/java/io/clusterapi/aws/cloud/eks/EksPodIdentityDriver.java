@@ -74,15 +74,14 @@ final class EksPodIdentityDriver extends EksDriver {
                 eks.describePodIdentityAssociation(
                     r -> r.clusterName(cluster(id)).associationId(association(id))))
         .map(DescribePodIdentityAssociationResponse::association)
-        .invoke(
-            found -> {
-              if (!mark.equals(found.tags().get(AwsTags.OWNER_UID))) {
-                throw AwsFailures.exception(
-                    Category.NOT_FOUND,
-                    "The Pod Identity association %s does not have this object's ownership tag"
-                        .formatted(id));
-              }
-            });
+        .invoke(found -> {
+          if (!mark.equals(found.tags().get(AwsTags.OWNER_UID))) {
+            throw AwsFailures.exception(
+                Category.NOT_FOUND,
+                "The Pod Identity association %s does not have this object's ownership tag"
+                    .formatted(id));
+          }
+        });
   }
 
   private Uni<PodIdentityAssociation> describeOwn(PartTry attempt, String id) {
@@ -106,16 +105,14 @@ final class EksPodIdentityDriver extends EksDriver {
             AwsCalls.READ,
             "ListPodIdentityAssociations " + serviceAccount(wanted),
             eks ->
-                eks.listPodIdentityAssociations(
-                    r ->
-                        r.clusterName(cluster)
-                            .namespace(wanted.namespace())
-                            .serviceAccount(wanted.serviceAccount())))
-        .map(
-            answer ->
-                answer.associations().isEmpty()
-                    ? null
-                    : id(cluster, answer.associations().getFirst().associationId()));
+                eks.listPodIdentityAssociations(r ->
+                    r.clusterName(cluster)
+                        .namespace(wanted.namespace())
+                        .serviceAccount(wanted.serviceAccount())))
+        .map(answer ->
+            answer.associations().isEmpty()
+                ? null
+                : id(cluster, answer.associations().getFirst().associationId()));
   }
 
   @Override
@@ -133,35 +130,31 @@ final class EksPodIdentityDriver extends EksDriver {
             "CreatePodIdentityAssociation for %s in spec.podIdentityAssociations"
                 .formatted(serviceAccount(wanted)),
             eks ->
-                eks.createPodIdentityAssociation(
-                    r ->
-                        r.clusterName(cluster)
-                            .namespace(wanted.namespace())
-                            .serviceAccount(wanted.serviceAccount())
-                            .roleArn(wanted.role())
-                            .targetRoleArn(
-                                wanted.targetRole().isEmpty() ? null : wanted.targetRole())
-                            .tags(wanted.tags())
-                            .clientRequestToken(token(attempt, "create"))))
+                eks.createPodIdentityAssociation(r ->
+                    r.clusterName(cluster)
+                        .namespace(wanted.namespace())
+                        .serviceAccount(wanted.serviceAccount())
+                        .roleArn(wanted.role())
+                        .targetRoleArn(wanted.targetRole().isEmpty() ? null : wanted.targetRole())
+                        .tags(wanted.tags())
+                        .clientRequestToken(token(attempt, "create"))))
         .map(answer -> id(cluster, answer.association().associationId()))
         .onFailure(failure -> CloudException.is(failure, Category.IN_USE))
-        .transform(
-            _ ->
-                AwsFailures.exception(
-                    Category.NOT_YET,
-                    ("spec.podIdentityAssociations: the ServiceAccount %s already has an association"
-                            + " without this object's ownership tag: delete that association in"
-                            + " EKS, or remove the entry")
-                        .formatted(serviceAccount(wanted))));
+        .transform(_ ->
+            AwsFailures.exception(
+                Category.NOT_YET,
+                ("spec.podIdentityAssociations: the ServiceAccount %s already has an association"
+                        + " without this object's ownership tag: delete that association in"
+                        + " EKS, or remove the entry")
+                    .formatted(serviceAccount(wanted))));
   }
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     EksParams.PodIdentity wanted = wanted(attempt);
     return describeOwn(attempt, id)
-        .call(
-            found ->
-                hasRoles(found, wanted) ? Uni.createFrom().voidItem() : update(attempt, id, found))
+        .call(found ->
+            hasRoles(found, wanted) ? Uni.createFrom().voidItem() : update(attempt, id, found))
         .call(found -> tag(calls, attempt, found.associationArn(), found.tags(), wanted.tags()))
         .replaceWith(PartOutcome.ready(id, Map.of()));
   }
@@ -176,43 +169,39 @@ final class EksPodIdentityDriver extends EksDriver {
         "UpdatePodIdentityAssociation for %s in spec.podIdentityAssociations"
             .formatted(serviceAccount(wanted)),
         eks ->
-            eks.updatePodIdentityAssociation(
-                r ->
-                    r.clusterName(cluster(id))
-                        .associationId(association(id))
-                        .roleArn(wanted.role())
-                        .targetRoleArn(hasTarget ? wanted.targetRole() : null)));
+            eks.updatePodIdentityAssociation(r ->
+                r.clusterName(cluster(id))
+                    .associationId(association(id))
+                    .roleArn(wanted.role())
+                    .targetRoleArn(hasTarget ? wanted.targetRole() : null)));
   }
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return describeOwn(attempt, id)
-        .call(
-            () ->
-                calls.eks(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "DeletePodIdentityAssociation " + id,
-                    eks ->
-                        eks.deletePodIdentityAssociation(
-                            r -> r.clusterName(cluster(id)).associationId(association(id)))))
+        .call(() ->
+            calls.eks(
+                attempt.account(),
+                AwsCalls.WRITE,
+                "DeletePodIdentityAssociation " + id,
+                eks ->
+                    eks.deletePodIdentityAssociation(
+                        r -> r.clusterName(cluster(id)).associationId(association(id)))))
         .replaceWith(PartOutcome.gone());
   }
 
   @Override
   protected Uni<Sighting> sight(Account account, PartWatchRequest part) {
     return describeOwn(account, part.id(), part.mark())
-        .map(
-            found ->
-                AwsCalls.applied(part, EksParams.PodIdentity.class)
-                    .filter(wanted -> !hasRoles(found, wanted))
-                    .map(
-                        wanted ->
-                            Sighting.drift(
-                                part.id(),
-                                Map.of(),
-                                "the IAM roles of the ServiceAccount %s differ from the spec"
-                                    .formatted(serviceAccount(wanted))))
-                    .orElseGet(() -> Sighting.of(part.id(), Presence.READY, Map.of())));
+        .map(found ->
+            AwsCalls.applied(part, EksParams.PodIdentity.class)
+                .filter(wanted -> !hasRoles(found, wanted))
+                .map(wanted ->
+                    Sighting.drift(
+                        part.id(),
+                        Map.of(),
+                        "the IAM roles of the ServiceAccount %s differ from the spec"
+                            .formatted(serviceAccount(wanted))))
+                .orElseGet(() -> Sighting.of(part.id(), Presence.READY, Map.of())));
   }
 }

@@ -76,26 +76,23 @@ final class EksSettingsDriver extends EksDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String name) {
     return requireOwnCluster(calls, attempt)
-        .flatMap(
-            cluster -> {
-              Optional<Step> step = next(cluster, attempt.parameters(EksParams.Settings.class));
-              if (cluster.status() != ClusterStatus.ACTIVE || step.isEmpty()) {
-                return Uni.createFrom()
-                    .item(
-                        new PartOutcome(
-                            name,
-                            cluster.status() == ClusterStatus.ACTIVE,
-                            attributes(cluster, "")));
-              }
-              String action = step.get().action();
-              return calls
-                  .eks(
-                      attempt.account(),
-                      AwsCalls.CREATE_WITH_TOKEN,
-                      action,
-                      eks -> step.get().call().apply(eks, token(attempt, action)))
-                  .map(update -> PartOutcome.pending(name, attributes(cluster, update.id())));
-            });
+        .flatMap(cluster -> {
+          Optional<Step> step = next(cluster, attempt.parameters(EksParams.Settings.class));
+          if (cluster.status() != ClusterStatus.ACTIVE || step.isEmpty()) {
+            return Uni.createFrom()
+                .item(
+                    new PartOutcome(
+                        name, cluster.status() == ClusterStatus.ACTIVE, attributes(cluster, "")));
+          }
+          String action = step.get().action();
+          return calls
+              .eks(
+                  attempt.account(),
+                  AwsCalls.CREATE_WITH_TOKEN,
+                  action,
+                  eks -> step.get().call().apply(eks, token(attempt, action)))
+              .map(update -> PartOutcome.pending(name, attributes(cluster, update.id())));
+        });
   }
 
   @Override
@@ -121,60 +118,52 @@ final class EksSettingsDriver extends EksDriver {
             "DescribeUpdate " + id,
             eks -> eks.describeUpdate(r -> r.name(part.id()).updateId(id)))
         .map(DescribeUpdateResponse::update)
-        .flatMap(
-            update ->
-                switch (update.status()) {
-                  case SUCCESSFUL -> compare(account, part);
-                  case FAILED, CANCELLED ->
-                      Uni.createFrom()
-                          .item(
-                              Sighting.broken(
-                                  part.id(),
-                                  "UpdateFailed",
-                                  "The EKS update of type %s ended with status %s: %s"
-                                      .formatted(
-                                          update.typeAsString(),
-                                          update.statusAsString(),
-                                          update.errors().stream()
-                                              .map(ErrorDetail::errorMessage)
-                                              .toList())));
-                  default ->
-                      Uni.createFrom().item(Sighting.of(part.id(), Presence.PENDING, Map.of()));
-                })
-        .onFailure(
-            failure ->
-                CloudException.is(failure, Category.UNAUTHORIZED)
-                    || CloudException.is(failure, Category.NOT_FOUND))
+        .flatMap(update ->
+            switch (update.status()) {
+              case SUCCESSFUL -> compare(account, part);
+              case FAILED, CANCELLED ->
+                  Uni.createFrom()
+                      .item(
+                          Sighting.broken(
+                              part.id(),
+                              "UpdateFailed",
+                              "The EKS update of type %s ended with status %s: %s"
+                                  .formatted(
+                                      update.typeAsString(),
+                                      update.statusAsString(),
+                                      update.errors().stream()
+                                          .map(ErrorDetail::errorMessage)
+                                          .toList())));
+              default -> Uni.createFrom().item(Sighting.of(part.id(), Presence.PENDING, Map.of()));
+            })
+        .onFailure(failure ->
+            CloudException.is(failure, Category.UNAUTHORIZED)
+                || CloudException.is(failure, Category.NOT_FOUND))
         .recoverWithUni(() -> compare(account, part));
   }
 
   private Uni<Sighting> compare(Account account, PartWatchRequest part) {
     return describeCluster(account, part.id())
         .invoke(cluster -> rejectSuccessor(cluster.tags(), part))
-        .map(
-            cluster -> {
-              boolean active = cluster.status() == ClusterStatus.ACTIVE;
-              return AwsCalls.applied(part, EksParams.Settings.class)
-                  .filter(_ -> active)
-                  .flatMap(wanted -> next(cluster, wanted))
-                  .map(
-                      step ->
-                          Sighting.drift(
-                              part.id(),
-                              attributes(cluster, ""),
-                              "the EKS cluster differs from the spec; the provider will correct it by calling "
-                                  + step.action()))
-                  .orElseGet(
-                      () ->
-                          Sighting.of(
-                              part.id(),
-                              active ? Presence.READY : Presence.PENDING,
-                              attributes(
-                                  cluster,
-                                  active
-                                      ? ""
-                                      : part.attributes().getOrDefault(EksParams.UPDATE, ""))));
-            });
+        .map(cluster -> {
+          boolean active = cluster.status() == ClusterStatus.ACTIVE;
+          return AwsCalls.applied(part, EksParams.Settings.class)
+              .filter(_ -> active)
+              .flatMap(wanted -> next(cluster, wanted))
+              .map(step ->
+                  Sighting.drift(
+                      part.id(),
+                      attributes(cluster, ""),
+                      "the EKS cluster differs from the spec; the provider will correct it by calling "
+                          + step.action()))
+              .orElseGet(() ->
+                  Sighting.of(
+                      part.id(),
+                      active ? Presence.READY : Presence.PENDING,
+                      attributes(
+                          cluster,
+                          active ? "" : part.attributes().getOrDefault(EksParams.UPDATE, ""))));
+        });
   }
 
   private static Map<String, String> attributes(Cluster cluster, String update) {
@@ -213,11 +202,10 @@ final class EksSettingsDriver extends EksDriver {
           new Step(
               "AssociateEncryptionConfig for spec.encryptionConfig",
               (eks, token) ->
-                  eks.associateEncryptionConfig(
-                          r ->
-                              r.clusterName(cluster.name())
-                                  .clientRequestToken(token)
-                                  .encryptionConfig(encryption(wanted)))
+                  eks.associateEncryptionConfig(r ->
+                          r.clusterName(cluster.name())
+                              .clientRequestToken(token)
+                              .encryptionConfig(encryption(wanted)))
                       .thenApply(answer -> answer.update())));
     }
     if (wanted.tier() != null && !wanted.tier().equals(tier(cluster))) {
@@ -230,17 +218,13 @@ final class EksSettingsDriver extends EksDriver {
     return EksVersion.parse(cluster.version())
         .filter(running -> EksVersion.parse(wanted.version()).filter(running::isBefore).isPresent())
         .map(running -> running.next().toString())
-        .map(
-            version ->
-                new Step(
-                    "UpdateClusterVersion " + version + " for spec.version",
-                    (eks, token) ->
-                        eks.updateClusterVersion(
-                                r ->
-                                    r.name(cluster.name())
-                                        .clientRequestToken(token)
-                                        .version(version))
-                            .thenApply(answer -> answer.update())));
+        .map(version ->
+            new Step(
+                "UpdateClusterVersion " + version + " for spec.version",
+                (eks, token) ->
+                    eks.updateClusterVersion(
+                            r -> r.name(cluster.name()).clientRequestToken(token).version(version))
+                        .thenApply(answer -> answer.update())));
   }
 
   private static Optional<Step> configuring(
@@ -294,15 +278,14 @@ final class EksSettingsDriver extends EksDriver {
     return Logging.builder()
         .clusterLogging(
             Stream.of(true, false)
-                .map(
-                    on ->
-                        LogSetup.builder()
-                            .enabled(on)
-                            .typesWithStrings(
-                                LOGS.stream()
-                                    .filter(log -> settings.logs().contains(log) == on)
-                                    .toList())
-                            .build())
+                .map(on ->
+                    LogSetup.builder()
+                        .enabled(on)
+                        .typesWithStrings(
+                            LOGS.stream()
+                                .filter(log -> settings.logs().contains(log) == on)
+                                .toList())
+                        .build())
                 .filter(setup -> !setup.typesAsStrings().isEmpty())
                 .toList())
         .build();

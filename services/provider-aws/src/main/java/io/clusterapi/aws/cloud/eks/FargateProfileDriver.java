@@ -52,24 +52,22 @@ final class FargateProfileDriver extends EksDriver {
   /** Fails as for an unknown profile if another one has taken the name. */
   private Uni<FargateProfile> describe(Account account, Profile profile, String arn) {
     return describe(account, profile)
-        .invoke(
-            found -> {
-              if (!found.fargateProfileArn().equals(arn)) {
-                throw AwsFailures.exception(
-                    Category.NOT_FOUND, "Fargate profile " + arn + " was not found in AWS");
-              }
-            });
+        .invoke(found -> {
+          if (!found.fargateProfileArn().equals(arn)) {
+            throw AwsFailures.exception(
+                Category.NOT_FOUND, "Fargate profile " + arn + " was not found in AWS");
+          }
+        });
   }
 
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
     return LimitedCalls.absentIfUnknown(
             describe(attempt.account(), attempt.parameters(Profile.class)))
-        .map(
-            found ->
-                Optional.ofNullable(found)
-                    .filter(profile -> isMine(profile.tags(), attempt))
-                    .map(FargateProfile::fargateProfileArn));
+        .map(found ->
+            Optional.ofNullable(found)
+                .filter(profile -> isMine(profile.tags(), attempt))
+                .map(FargateProfile::fargateProfileArn));
   }
 
   @Override
@@ -77,12 +75,11 @@ final class FargateProfileDriver extends EksDriver {
     Profile wanted = attempt.parameters(Profile.class);
     List<FargateProfileSelector> selectors =
         wanted.selectors().stream()
-            .map(
-                selector ->
-                    FargateProfileSelector.builder()
-                        .namespace(selector.namespace())
-                        .labels(selector.labels())
-                        .build())
+            .map(selector ->
+                FargateProfileSelector.builder()
+                    .namespace(selector.namespace())
+                    .labels(selector.labels())
+                    .build())
             .toList();
     return calls
         .eks(
@@ -90,14 +87,13 @@ final class FargateProfileDriver extends EksDriver {
             AwsCalls.CREATE,
             "CreateFargateProfile " + wanted.name() + " (spec.profileName)",
             eks ->
-                eks.createFargateProfile(
-                    r ->
-                        r.clusterName(wanted.cluster())
-                            .fargateProfileName(wanted.name())
-                            .podExecutionRoleArn(attempt.input(FargateParts.KEY_ROLE))
-                            .subnets(wanted.subnets())
-                            .selectors(selectors)
-                            .tags(wanted.tags())))
+                eks.createFargateProfile(r ->
+                    r.clusterName(wanted.cluster())
+                        .fargateProfileName(wanted.name())
+                        .podExecutionRoleArn(attempt.input(FargateParts.KEY_ROLE))
+                        .subnets(wanted.subnets())
+                        .selectors(selectors)
+                        .tags(wanted.tags())))
         .map(answer -> answer.fargateProfile().fargateProfileArn());
   }
 
@@ -113,19 +109,16 @@ final class FargateProfileDriver extends EksDriver {
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     Profile profile = attempt.parameters(Profile.class);
     return describe(attempt.account(), profile, id)
-        .call(
-            found ->
-                found.status() == FargateProfileStatus.DELETING
-                    ? Uni.createFrom().voidItem()
-                    : calls.eks(
-                        attempt.account(),
-                        AwsCalls.WRITE,
-                        "DeleteFargateProfile " + profile.name(),
-                        eks ->
-                            eks.deleteFargateProfile(
-                                r ->
-                                    r.clusterName(profile.cluster())
-                                        .fargateProfileName(profile.name()))))
+        .call(found ->
+            found.status() == FargateProfileStatus.DELETING
+                ? Uni.createFrom().voidItem()
+                : calls.eks(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "DeleteFargateProfile " + profile.name(),
+                    eks ->
+                        eks.deleteFargateProfile(r ->
+                            r.clusterName(profile.cluster()).fargateProfileName(profile.name()))))
         .replaceWith(PartOutcome.going(id));
   }
 

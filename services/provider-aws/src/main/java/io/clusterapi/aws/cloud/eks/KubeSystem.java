@@ -47,15 +47,14 @@ final class KubeSystem {
     return kubeconfigs
         .read(cluster.namespace(), cluster.cluster() + "-" + EksKinds.KEY_KUBECONFIG, "value")
         .emitOn(blocking)
-        .map(
-            found -> {
-              try (WorkloadConnection connection =
-                  clients.connect(cluster.toString(), found.text("value").orElse(""))) {
-                return call.apply(connection.systemObjects());
-              } catch (WorkloadException e) {
-                throw OperationFailure.transientProblem(
-                    "WorkloadCluster" + e.problem().name(), e.getMessage(), null);
-              }
-            });
+        .map(found -> {
+          try (WorkloadConnection connection =
+              clients.connect(cluster.toString(), found.text("value").orElse(""))) {
+            return call.apply(connection.systemObjects());
+          } catch (WorkloadException e) {
+            throw OperationFailure.transientProblem(
+                "WorkloadCluster" + e.problem().name(), e.getMessage(), null);
+          }
+        });
   }
 }

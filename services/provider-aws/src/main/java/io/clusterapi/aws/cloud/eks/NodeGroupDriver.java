@@ -68,24 +68,22 @@ final class NodeGroupDriver extends EksDriver {
   /** Fails as for an unknown group if another one has taken the name. */
   private Uni<Nodegroup> describe(Account account, NodeGroupParams group, String arn) {
     return describe(account, group)
-        .invoke(
-            found -> {
-              if (!found.nodegroupArn().equals(arn)) {
-                throw AwsFailures.exception(
-                    Category.NOT_FOUND, "Node group " + arn + " was not found in AWS");
-              }
-            });
+        .invoke(found -> {
+          if (!found.nodegroupArn().equals(arn)) {
+            throw AwsFailures.exception(
+                Category.NOT_FOUND, "Node group " + arn + " was not found in AWS");
+          }
+        });
   }
 
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
     return LimitedCalls.absentIfUnknown(
             describe(attempt.account(), attempt.parameters(NodeGroupParams.class)))
-        .map(
-            found ->
-                Optional.ofNullable(found)
-                    .filter(group -> isMine(group.tags(), attempt))
-                    .map(Nodegroup::nodegroupArn));
+        .map(found ->
+            Optional.ofNullable(found)
+                .filter(group -> isMine(group.tags(), attempt))
+                .map(Nodegroup::nodegroupArn));
   }
 
   @Override
@@ -110,13 +108,11 @@ final class NodeGroupDriver extends EksDriver {
     return describe(account, wanted, id)
         .call(found -> tag(calls, attempt, id, found.tags(), wanted.tags()))
         .call(found -> release(account, found, wanted))
-        .flatMap(
-            found ->
-                beginUpdate(account, found, wanted).call(() -> tagGroups(attempt, found, wanted)))
-        .map(
-            update ->
-                PartOutcome.pending(
-                    id, update == null ? Map.of() : Map.of(NodeGroupParams.UPDATE, update.id())));
+        .flatMap(found ->
+            beginUpdate(account, found, wanted).call(() -> tagGroups(attempt, found, wanted)))
+        .map(update ->
+            PartOutcome.pending(
+                id, update == null ? Map.of() : Map.of(NodeGroupParams.UPDATE, update.id())));
   }
 
   /** It comes last, so that a tag that Auto Scaling refuses holds no update back. */
@@ -129,15 +125,13 @@ final class NodeGroupDriver extends EksDriver {
     return wanted.released().isEmpty() || !NodeGroupRequests.hasCapacity(found, wanted.config())
         ? Uni.createFrom().voidItem()
         : groups(account, found)
-            .flatMap(
-                groups ->
-                    scaling.terminate(
-                        account,
-                        groups.stream()
-                            .flatMap(
-                                group ->
-                                    ScalingGroupDriver.released(group, wanted.released()).stream())
-                            .toList()));
+            .flatMap(groups ->
+                scaling.terminate(
+                    account,
+                    groups.stream()
+                        .flatMap(
+                            group -> ScalingGroupDriver.released(group, wanted.released()).stream())
+                        .toList()));
   }
 
   /** The size goes first, since a rollout takes long. Null if no update was begun. */
@@ -146,27 +140,24 @@ final class NodeGroupDriver extends EksDriver {
       return Uni.createFrom().nullItem();
     }
     return NodeGroupRequests.configUpdate(found, wanted)
-        .map(
-            request ->
-                calls
-                    .eks(
-                        account,
-                        AwsCalls.CREATE,
-                        "UpdateNodegroupConfig " + wanted.name(),
-                        eks -> eks.updateNodegroupConfig(request))
-                    .map(answer -> answer.update()))
-        .or(
-            () ->
-                NodeGroupRequests.versionUpdate(found, wanted)
-                    .map(
-                        request ->
-                            calls
-                                .eks(
-                                    account,
-                                    AwsCalls.CREATE,
-                                    "UpdateNodegroupVersion " + wanted.name(),
-                                    eks -> eks.updateNodegroupVersion(request))
-                                .map(answer -> answer.update())))
+        .map(request ->
+            calls
+                .eks(
+                    account,
+                    AwsCalls.CREATE,
+                    "UpdateNodegroupConfig " + wanted.name(),
+                    eks -> eks.updateNodegroupConfig(request))
+                .map(answer -> answer.update()))
+        .or(() ->
+            NodeGroupRequests.versionUpdate(found, wanted)
+                .map(request ->
+                    calls
+                        .eks(
+                            account,
+                            AwsCalls.CREATE,
+                            "UpdateNodegroupVersion " + wanted.name(),
+                            eks -> eks.updateNodegroupVersion(request))
+                        .map(answer -> answer.update())))
         .orElseGet(() -> Uni.createFrom().nullItem());
   }
 
@@ -174,17 +165,16 @@ final class NodeGroupDriver extends EksDriver {
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     NodeGroupParams group = attempt.parameters(NodeGroupParams.class);
     return describe(attempt.account(), group, id)
-        .call(
-            found ->
-                found.status() == NodegroupStatus.DELETING
-                    ? Uni.createFrom().voidItem()
-                    : calls.eks(
-                        attempt.account(),
-                        AwsCalls.WRITE,
-                        "DeleteNodegroup " + group.name(),
-                        eks ->
-                            eks.deleteNodegroup(
-                                r -> r.clusterName(group.cluster()).nodegroupName(group.name()))))
+        .call(found ->
+            found.status() == NodegroupStatus.DELETING
+                ? Uni.createFrom().voidItem()
+                : calls.eks(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "DeleteNodegroup " + group.name(),
+                    eks ->
+                        eks.deleteNodegroup(
+                            r -> r.clusterName(group.cluster()).nodegroupName(group.name()))))
         .replaceWith(PartOutcome.going(id));
   }
 
@@ -198,38 +188,32 @@ final class NodeGroupDriver extends EksDriver {
             .toList();
     // The update is read first: the group is then at least as new as its state.
     return lastUpdate(account, part, wanted)
-        .flatMap(
-            update ->
-                describe(account, wanted, part.id())
-                    .flatMap(
-                        found -> {
-                          if (NodeGroupSighting.hasFailed(found)) {
-                            return Uni.createFrom()
-                                .item(
-                                    Sighting.broken(
-                                        part.id(),
-                                        "NodegroupFailed",
-                                        NodeGroupSighting.describeHealth(found)));
-                          }
-                          return groups(account, found)
-                              .flatMap(
-                                  groups ->
-                                      states
-                                          .read(account, groups, known)
-                                          .map(
-                                              read ->
-                                                  new NodeGroupSighting(
-                                                          found,
-                                                          groups,
-                                                          new TreeMap<>(read)
-                                                              .values().stream()
-                                                                  .flatMap(
-                                                                      state ->
-                                                                          state.members().stream())
-                                                                  .toList(),
-                                                          update)
-                                                      .judge(part, wanted)));
-                        }));
+        .flatMap(update ->
+            describe(account, wanted, part.id())
+                .flatMap(found -> {
+                  if (NodeGroupSighting.hasFailed(found)) {
+                    return Uni.createFrom()
+                        .item(
+                            Sighting.broken(
+                                part.id(),
+                                "NodegroupFailed",
+                                NodeGroupSighting.describeHealth(found)));
+                  }
+                  return groups(account, found)
+                      .flatMap(groups ->
+                          states
+                              .read(account, groups, known)
+                              .map(read ->
+                                  new NodeGroupSighting(
+                                          found,
+                                          groups,
+                                          new TreeMap<>(read)
+                                              .values().stream()
+                                                  .flatMap(state -> state.members().stream())
+                                                  .toList(),
+                                          update)
+                                      .judge(part, wanted)));
+                }));
   }
 
   /** Upstream's IAM policy does not allow this call, so its failure only leaves the update out. */
@@ -268,11 +252,10 @@ final class NodeGroupDriver extends EksDriver {
   @Override
   public Uni<Collateral> collateral(PartTry attempt, String id) {
     return describe(attempt.account(), attempt.parameters(NodeGroupParams.class), id)
-        .map(
-            found ->
-                groupNames(found).stream()
-                    .map(name -> new CloudResource(PartKinds.SCALING_GROUP, name, ""))
-                    .toList())
+        .map(found ->
+            groupNames(found).stream()
+                .map(name -> new CloudResource(PartKinds.SCALING_GROUP, name, ""))
+                .toList())
         .map(groups -> Collateral.of(groups, List.of()));
   }
 }

@@ -46,10 +46,9 @@ final class NodeGroupRequests {
     }
     if (fixed.ssh() != null) {
       List<String> sources = fixed.ssh().sources();
-      request.remoteAccess(
-          ssh ->
-              ssh.ec2SshKey(fixed.ssh().key())
-                  .sourceSecurityGroups(sources.isEmpty() ? null : sources));
+      request.remoteAccess(ssh ->
+          ssh.ec2SshKey(fixed.ssh().key())
+              .sourceSecurityGroups(sources.isEmpty() ? null : sources));
     }
     return request.build();
   }
@@ -84,34 +83,30 @@ final class NodeGroupRequests {
           found.labels().keySet().stream()
               .filter(key -> !config.labels().containsKey(key))
               .toList();
-      request.labels(
-          labels ->
-              labels
-                  .addOrUpdateLabels(config.labels().isEmpty() ? null : config.labels())
-                  .removeLabels(gone.isEmpty() ? null : gone));
+      request.labels(labels ->
+          labels
+              .addOrUpdateLabels(config.labels().isEmpty() ? null : config.labels())
+              .removeLabels(gone.isEmpty() ? null : gone));
     }
     List<Taint> taints = taints(config);
     List<Taint> added =
         taints.stream()
-            .filter(
-                taint ->
-                    found.taints().stream()
-                        .noneMatch(
-                            old ->
-                                isSamePlace(old, taint)
-                                    && Objects.toString(old.value(), "")
-                                        .equals(Objects.toString(taint.value(), ""))))
+            .filter(taint ->
+                found.taints().stream()
+                    .noneMatch(old ->
+                        isSamePlace(old, taint)
+                            && Objects.toString(old.value(), "")
+                                .equals(Objects.toString(taint.value(), ""))))
             .toList();
     List<Taint> removed =
         found.taints().stream()
             .filter(old -> taints.stream().noneMatch(taint -> isSamePlace(old, taint)))
             .toList();
     if (!added.isEmpty() || !removed.isEmpty()) {
-      request.taints(
-          change ->
-              change
-                  .addOrUpdateTaints(added.isEmpty() ? null : added)
-                  .removeTaints(removed.isEmpty() ? null : removed));
+      request.taints(change ->
+          change
+              .addOrUpdateTaints(added.isEmpty() ? null : added)
+              .removeTaints(removed.isEmpty() ? null : removed));
     }
     NodegroupUpdateConfig pace = found.updateConfig();
     if (pace == null
@@ -180,13 +175,12 @@ final class NodeGroupRequests {
 
   private static List<Taint> taints(NodeGroupParams.Config config) {
     return config.taints().stream()
-        .map(
-            taint ->
-                Taint.builder()
-                    .key(taint.key())
-                    .value(taint.value().isEmpty() ? null : taint.value())
-                    .effect(taint.effect())
-                    .build())
+        .map(taint ->
+            Taint.builder()
+                .key(taint.key())
+                .value(taint.value().isEmpty() ? null : taint.value())
+                .effect(taint.effect())
+                .build())
         .toList();
   }
 

@@ -70,11 +70,10 @@ record NodeGroupSighting(
         NodeGroupRequests.configUpdate(found, wanted).isPresent()
             || NodeGroupRequests.versionUpdate(found, wanted).isPresent();
     Optional<Update> failed =
-        update.filter(
-            last ->
-                differs
-                    && (last.status() == UpdateStatus.FAILED
-                        || last.status() == UpdateStatus.CANCELLED));
+        update.filter(last ->
+            differs
+                && (last.status() == UpdateStatus.FAILED
+                    || last.status() == UpdateStatus.CANCELLED));
     // A failure is shown first. The next observation, an interval later, tries again.
     boolean freshFailure =
         failed.isPresent() && !failed.map(Update::id).equals(before.map(State::failedUpdate));
@@ -133,16 +132,15 @@ record NodeGroupSighting(
         groups.stream().flatMap(NodeGroupSighting::outdated).collect(Collectors.toSet());
     String coming = Objects.requireNonNullElse(wanted.release().version(), found.version());
     return members.stream()
-        .map(
-            member -> {
-              boolean old = outdated.contains(member.id());
-              return new Node(
-                  member,
-                  resting && outdated.isEmpty()
-                      ? found.version()
-                      : versions.getOrDefault(member.id(), old ? found.version() : coming),
-                  old);
-            })
+        .map(member -> {
+          boolean old = outdated.contains(member.id());
+          return new Node(
+              member,
+              resting && outdated.isEmpty()
+                  ? found.version()
+                  : versions.getOrDefault(member.id(), old ? found.version() : coming),
+              old);
+        })
         .toList();
   }
 
@@ -152,11 +150,10 @@ record NodeGroupSighting(
             ? group.launchTemplate()
             : group.mixedInstancesPolicy().launchTemplate().launchTemplateSpecification();
     return group.instances().stream()
-        .filter(
-            instance ->
-                current != null
-                    && instance.launchTemplate() != null
-                    && !current.version().equals(instance.launchTemplate().version()))
+        .filter(instance ->
+            current != null
+                && instance.launchTemplate() != null
+                && !current.version().equals(instance.launchTemplate().version()))
         .map(instance -> instance.instanceId());
   }
 }

@@ -21,14 +21,12 @@ final class NodeGroupTags {
   static List<Tag> findMissing(AutoScalingGroup group, NodeGroupParams wanted) {
     return wanted.tags().entrySet().stream()
         .filter(tag -> isOfUser(tag.getKey()))
-        .filter(
-            tag ->
-                group.tags().stream()
-                    .noneMatch(
-                        found ->
-                            found.key().equals(tag.getKey())
-                                && tag.getValue().equals(found.value())
-                                && Boolean.TRUE.equals(found.propagateAtLaunch())))
+        .filter(tag ->
+            group.tags().stream()
+                .noneMatch(found ->
+                    found.key().equals(tag.getKey())
+                        && tag.getValue().equals(found.value())
+                        && Boolean.TRUE.equals(found.propagateAtLaunch())))
         .map(tag -> on(group, tag.getKey()).value(tag.getValue()).propagateAtLaunch(true).build())
         .toList();
   }
@@ -46,24 +44,22 @@ final class NodeGroupTags {
               .toList();
       if (!removed.isEmpty()) {
         steps =
-            steps.call(
-                () ->
-                    calls.autoScaling(
-                        attempt.account(),
-                        AwsCalls.WRITE,
-                        "DeleteTags of " + name,
-                        client -> client.deleteTags(r -> r.tags(removed))));
+            steps.call(() ->
+                calls.autoScaling(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "DeleteTags of " + name,
+                    client -> client.deleteTags(r -> r.tags(removed))));
       }
       List<Tag> missing = findMissing(group, wanted);
       if (!missing.isEmpty()) {
         steps =
-            steps.call(
-                () ->
-                    calls.autoScaling(
-                        attempt.account(),
-                        AwsCalls.WRITE,
-                        "CreateOrUpdateTags of " + name,
-                        client -> client.createOrUpdateTags(r -> r.tags(missing))));
+            steps.call(() ->
+                calls.autoScaling(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "CreateOrUpdateTags of " + name,
+                    client -> client.createOrUpdateTags(r -> r.tags(missing))));
       }
     }
     return steps;

@@ -43,19 +43,17 @@ final class NodeadmDriver extends SecretDriver {
     return Multi.createFrom()
         .iterable(NodeadmData.findSecrets(node.spec()))
         .onItem()
-        .transformToUniAndConcatenate(
-            reference -> {
-              String key = reference.path("key").asText();
-              return sources
-                  .read(attempt.owner().namespace(), reference.path("name").asText(), key)
-                  .map(values -> Map.entry(reference, values.bytes(key)));
-            })
+        .transformToUniAndConcatenate(reference -> {
+          String key = reference.path("key").asText();
+          return sources
+              .read(attempt.owner().namespace(), reference.path("name").asText(), key)
+              .map(values -> Map.entry(reference, values.bytes(key)));
+        })
         .collect()
         .asMap(Map.Entry::getKey, Map.Entry::getValue)
-        .map(
-            values ->
-                new SecretDriver.Contents(
-                    Map.of("value", NodeadmData.render(node, values), "format", "cloud-config"),
-                    Map.of()));
+        .map(values ->
+            new SecretDriver.Contents(
+                Map.of("value", NodeadmData.render(node, values), "format", "cloud-config"),
+                Map.of()));
   }
 }

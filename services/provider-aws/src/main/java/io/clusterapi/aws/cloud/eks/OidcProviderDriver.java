@@ -49,20 +49,15 @@ final class OidcProviderDriver implements PartDriver {
         attempt.parameters(EksParams.OidcProvider.class).issuer().replaceFirst("^https://", "");
     return calls
         .accountId(attempt.account())
-        .map(
-            account ->
-                "arn:%s:iam::%s:oidc-provider/%s"
-                    .formatted(Regions.partition(attempt.account().scope()), account, issuer))
-        .flatMap(
-            arn ->
-                LimitedCalls.absentIfUnknown(readTags(attempt, arn))
-                    .map(
-                        found ->
-                            Optional.of(arn)
-                                .filter(
-                                    _ ->
-                                        found != null
-                                            && EksDriver.isMine(IamTags.map(found), attempt))));
+        .map(account ->
+            "arn:%s:iam::%s:oidc-provider/%s"
+                .formatted(Regions.partition(attempt.account().scope()), account, issuer))
+        .flatMap(arn ->
+            LimitedCalls.absentIfUnknown(readTags(attempt, arn))
+                .map(found ->
+                    Optional.of(arn)
+                        .filter(
+                            _ -> found != null && EksDriver.isMine(IamTags.map(found), attempt))));
   }
 
   private Uni<List<Tag>> readTags(PartTry attempt, String arn) {
@@ -93,54 +88,51 @@ final class OidcProviderDriver implements PartDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String arn) {
     return readOwnTags(attempt, arn)
-        .call(
-            found ->
-                IamTags.apply(
-                    attempt,
-                    found,
-                    attempt.parameters(EksParams.OidcProvider.class).tags(),
-                    keys ->
-                        calls.iam(
-                            attempt.account(),
-                            AwsCalls.WRITE,
-                            "UntagOpenIDConnectProvider " + arn,
-                            iam ->
-                                iam.untagOpenIDConnectProvider(
-                                    r -> r.openIDConnectProviderArn(arn).tagKeys(keys))),
-                    tags ->
-                        calls.iam(
-                            attempt.account(),
-                            AwsCalls.WRITE,
-                            "TagOpenIDConnectProvider " + arn,
-                            iam ->
-                                iam.tagOpenIDConnectProvider(
-                                    r -> r.openIDConnectProviderArn(arn).tags(tags)))))
+        .call(found ->
+            IamTags.apply(
+                attempt,
+                found,
+                attempt.parameters(EksParams.OidcProvider.class).tags(),
+                keys ->
+                    calls.iam(
+                        attempt.account(),
+                        AwsCalls.WRITE,
+                        "UntagOpenIDConnectProvider " + arn,
+                        iam ->
+                            iam.untagOpenIDConnectProvider(
+                                r -> r.openIDConnectProviderArn(arn).tagKeys(keys))),
+                tags ->
+                    calls.iam(
+                        attempt.account(),
+                        AwsCalls.WRITE,
+                        "TagOpenIDConnectProvider " + arn,
+                        iam ->
+                            iam.tagOpenIDConnectProvider(
+                                r -> r.openIDConnectProviderArn(arn).tags(tags)))))
         .replaceWith(PartOutcome.ready(arn, Map.of()));
   }
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String arn) {
     return readOwnTags(attempt, arn)
-        .chain(
-            () ->
-                calls.iam(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "DeleteOpenIDConnectProvider " + arn,
-                    iam -> iam.deleteOpenIDConnectProvider(r -> r.openIDConnectProviderArn(arn))))
+        .chain(() ->
+            calls.iam(
+                attempt.account(),
+                AwsCalls.WRITE,
+                "DeleteOpenIDConnectProvider " + arn,
+                iam -> iam.deleteOpenIDConnectProvider(r -> r.openIDConnectProviderArn(arn))))
         .replaceWith(PartOutcome.gone());
   }
 
   /** Anybody's provider for the same issuer has the same ARN. */
   private Uni<List<Tag>> readOwnTags(PartTry attempt, String arn) {
     return readTags(attempt, arn)
-        .invoke(
-            found -> {
-              if (!EksDriver.isMine(IamTags.map(found), attempt)) {
-                throw AwsFailures.exception(
-                    Category.ENDED,
-                    "The OIDC provider " + arn + " does not have this object's ownership tag");
-              }
-            });
+        .invoke(found -> {
+          if (!EksDriver.isMine(IamTags.map(found), attempt)) {
+            throw AwsFailures.exception(
+                Category.ENDED,
+                "The OIDC provider " + arn + " does not have this object's ownership tag");
+          }
+        });
   }
 }

@@ -61,9 +61,8 @@ public final class OwnRoleDriver implements PartDriver {
   public Uni<Optional<String>> find(PartTry attempt) {
     return LimitedCalls.absentIfUnknown(
             read(attempt, attempt.parameters(EksParams.OwnRole.class).name()))
-        .map(
-            found ->
-                Optional.ofNullable(found).filter(role -> isMine(role, attempt)).map(Role::arn));
+        .map(found ->
+            Optional.ofNullable(found).filter(role -> isMine(role, attempt)).map(Role::arn));
   }
 
   private Uni<Role> read(PartTry attempt, String name) {
@@ -79,14 +78,12 @@ public final class OwnRoleDriver implements PartDriver {
   /** The name alone proves nothing: somebody may have replaced the role by one of their own. */
   private Uni<Role> readOwn(PartTry attempt, String arn) {
     return read(attempt, arn.replaceFirst(".*/", ""))
-        .invoke(
-            role -> {
-              if (!isMine(role, attempt)) {
-                throw AwsFailures.exception(
-                    Category.ENDED,
-                    "The role " + arn + " no longer has this object's ownership tag");
-              }
-            });
+        .invoke(role -> {
+          if (!isMine(role, attempt)) {
+            throw AwsFailures.exception(
+                Category.ENDED, "The role " + arn + " no longer has this object's ownership tag");
+          }
+        });
   }
 
   private static boolean isMine(Role role, PartTry attempt) {
@@ -103,21 +100,19 @@ public final class OwnRoleDriver implements PartDriver {
             AwsCalls.CREATE,
             "CreateRole " + wanted.name(),
             iam ->
-                iam.createRole(
-                    r ->
-                        r.roleName(wanted.name())
-                            .assumeRolePolicyDocument(TRUST.formatted(wanted.service()))
-                            .tags(IamTags.list(wanted.tags()))))
+                iam.createRole(r ->
+                    r.roleName(wanted.name())
+                        .assumeRolePolicyDocument(TRUST.formatted(wanted.service()))
+                        .tags(IamTags.list(wanted.tags()))))
         .map(answer -> answer.role().arn())
         .onFailure(failure -> CloudException.is(failure, Category.ALREADY_EXISTS))
-        .transform(
-            _ ->
-                AwsFailures.exception(
-                    Category.ALREADY_EXISTS,
-                    ("spec.roleName: the provider cannot attach policies to the existing role %s, because it"
-                            + " did not create that role. Remove roleAdditionalPolicies, or create the object again"
-                            + " without roleName")
-                        .formatted(wanted.name())));
+        .transform(_ ->
+            AwsFailures.exception(
+                Category.ALREADY_EXISTS,
+                ("spec.roleName: the provider cannot attach policies to the existing role %s, because it"
+                        + " did not create that role. Remove roleAdditionalPolicies, or create the object again"
+                        + " without roleName")
+                    .formatted(wanted.name())));
   }
 
   private void refuseUnlisted(EksParams.OwnRole wanted) {
@@ -150,12 +145,11 @@ public final class OwnRoleDriver implements PartDriver {
             .distinct()
             .toList();
     return readOwn(attempt, arn)
-        .call(
-            role ->
-                listPolicies(attempt, role.roleName())
-                    .call(found -> detach(attempt, role.roleName(), without(found, policies)))
-                    .invoke(() -> refuseUnlisted(wanted))
-                    .call(found -> attach(attempt, role.roleName(), without(policies, found))))
+        .call(role ->
+            listPolicies(attempt, role.roleName())
+                .call(found -> detach(attempt, role.roleName(), without(found, policies)))
+                .invoke(() -> refuseUnlisted(wanted))
+                .call(found -> attach(attempt, role.roleName(), without(policies, found))))
         .call(role -> tag(attempt, role, wanted.tags()))
         .replaceWith(PartOutcome.ready(arn, Map.of()));
   }
@@ -178,22 +172,20 @@ public final class OwnRoleDriver implements PartDriver {
     return Multi.createFrom()
         .iterable(policies)
         .onItem()
-        .transformToUniAndConcatenate(
-            policy ->
-                calls
-                    .iam(
-                        attempt.account(),
-                        AwsCalls.WRITE,
-                        "AttachRolePolicy " + policy,
-                        iam -> iam.attachRolePolicy(r -> r.roleName(role).policyArn(policy)))
-                    .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-                    .transform(
-                        _ ->
-                            AwsFailures.exception(
-                                Category.NOT_YET,
-                                ("spec.roleAdditionalPolicies: the IAM policy %s does not"
-                                        + " exist: create it, or correct the ARN")
-                                    .formatted(policy))))
+        .transformToUniAndConcatenate(policy ->
+            calls
+                .iam(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "AttachRolePolicy " + policy,
+                    iam -> iam.attachRolePolicy(r -> r.roleName(role).policyArn(policy)))
+                .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
+                .transform(_ ->
+                    AwsFailures.exception(
+                        Category.NOT_YET,
+                        ("spec.roleAdditionalPolicies: the IAM policy %s does not"
+                                + " exist: create it, or correct the ARN")
+                            .formatted(policy))))
         .onItem()
         .ignoreAsUni();
   }
@@ -202,14 +194,13 @@ public final class OwnRoleDriver implements PartDriver {
     return Multi.createFrom()
         .iterable(policies)
         .onItem()
-        .transformToUniAndConcatenate(
-            policy ->
-                LimitedCalls.unlessGone(
-                    calls.iam(
-                        attempt.account(),
-                        AwsCalls.WRITE,
-                        "DetachRolePolicy " + policy,
-                        iam -> iam.detachRolePolicy(r -> r.roleName(role).policyArn(policy)))))
+        .transformToUniAndConcatenate(policy ->
+            LimitedCalls.unlessGone(
+                calls.iam(
+                    attempt.account(),
+                    AwsCalls.WRITE,
+                    "DetachRolePolicy " + policy,
+                    iam -> iam.detachRolePolicy(r -> r.roleName(role).policyArn(policy)))))
         .onItem()
         .ignoreAsUni();
   }
@@ -239,13 +230,12 @@ public final class OwnRoleDriver implements PartDriver {
     return readOwn(attempt, arn)
         .map(Role::roleName)
         .call(name -> listPolicies(attempt, name).call(found -> detach(attempt, name, found)))
-        .call(
-            name ->
-                calls.iam(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "DeleteRole " + name,
-                    iam -> iam.deleteRole(r -> r.roleName(name))))
+        .call(name ->
+            calls.iam(
+                attempt.account(),
+                AwsCalls.WRITE,
+                "DeleteRole " + name,
+                iam -> iam.deleteRole(r -> r.roleName(name))))
         .replaceWith(PartOutcome.gone());
   }
 }

@@ -36,15 +36,14 @@ public final class RoleDriver extends LookedUpDriver {
                 iam -> iam.getRole(r -> r.roleName(name))))
         .onItem()
         .ifNull()
-        .failWith(
-            () ->
-                CloudException.of(
-                    Category.NOT_YET,
-                    Diagnosis.at("spec.roleName", "the IAM role %s does not exist".formatted(name))
-                        .fix(
-                            "create the role, for example with clusterawsadm."
-                                + " That tool creates the default roles for node groups and Fargate only if its settings"
-                                + " eks.managedMachinePool.disable and eks.fargate.disable are false")))
+        .failWith(() ->
+            CloudException.of(
+                Category.NOT_YET,
+                Diagnosis.at("spec.roleName", "the IAM role %s does not exist".formatted(name))
+                    .fix(
+                        "create the role, for example with clusterawsadm."
+                            + " That tool creates the default roles for node groups and Fargate only if its settings"
+                            + " eks.managedMachinePool.disable and eks.fargate.disable are false")))
         .map(answer -> Optional.of(answer.role().arn()));
   }
 }

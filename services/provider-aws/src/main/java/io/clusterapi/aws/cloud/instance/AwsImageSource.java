@@ -40,11 +40,8 @@ public final class AwsImageSource implements ImageSource {
       return byId(account, image.id()).map(found -> toFound(image.id(), found, _ -> true));
     }
     return architecture(account, image.type())
-        .flatMap(
-            cpu ->
-                image.eksFamily() == null
-                    ? search(account, image, cpu)
-                    : ofEks(account, image, cpu));
+        .flatMap(cpu ->
+            image.eksFamily() == null ? search(account, image, cpu) : ofEks(account, image, cpu));
   }
 
   /** Unlike the parameter ImageId, a filter does not fail for an image that is gone. */
@@ -55,12 +52,11 @@ public final class AwsImageSource implements ImageSource {
             AwsCalls.READ,
             "DescribeImages " + id,
             ec2 ->
-                ec2.describeImages(
-                    r ->
-                        r.includeDeprecated(true)
-                            .filters(
-                                AwsCalls.filter("image-id", id),
-                                AwsCalls.filter("state", "available"))))
+                ec2.describeImages(r ->
+                    r.includeDeprecated(true)
+                        .filters(
+                            AwsCalls.filter("image-id", id),
+                            AwsCalls.filter("state", "available"))))
         .map(answer -> answer.images());
   }
 
@@ -71,20 +67,17 @@ public final class AwsImageSource implements ImageSource {
     String key = String.join("/", image.owner(), name, cpu);
     return search
         .describe(image.owner(), name, true, cpu)
-        .flatMap(
-            all -> {
-              if (all.stream().allMatch(one -> one.deprecationTime() == null)) {
-                return Uni.createFrom().item(toFound(key, all, _ -> true));
-              }
-              return search
-                  .find(image.version(), cpu)
-                  .map(
-                      offered -> {
-                        Set<String> ids =
-                            offered.stream().map(Image::imageId).collect(Collectors.toSet());
-                        return toFound(key, all, one -> ids.contains(one.imageId()));
-                      });
-            });
+        .flatMap(all -> {
+          if (all.stream().allMatch(one -> one.deprecationTime() == null)) {
+            return Uni.createFrom().item(toFound(key, all, _ -> true));
+          }
+          return search
+              .find(image.version(), cpu)
+              .map(offered -> {
+                Set<String> ids = offered.stream().map(Image::imageId).collect(Collectors.toSet());
+                return toFound(key, all, one -> ids.contains(one.imageId()));
+              });
+        });
   }
 
   /** The parameter names only the recommended image. Earlier ones differ in their name's date. */
@@ -92,29 +85,25 @@ public final class AwsImageSource implements ImageSource {
     String parameter = ImageDriver.eksParameter(image, cpu);
     return LimitedCalls.absentIfUnknown(calls.readParameter(account, parameter))
         .flatMap(id -> id == null ? Uni.createFrom().item(List.<Image>of()) : byId(account, id))
-        .flatMap(
-            found -> {
-              if (found.isEmpty()) {
-                throw AwsFailures.exception(
-                    Category.NOT_YET,
-                    "The SSM parameter %s does not refer to an available image"
-                        .formatted(parameter));
-              }
-              Image recommended = found.getFirst();
-              return new ImageSearch(calls, account, image)
-                  .describe(
-                      recommended.ownerId(),
-                      recommended.name().replaceFirst("-v\\d{8}$", "-v*"),
-                      true,
-                      cpu)
-                  .map(
-                      all ->
-                          toFound(
-                              parameter,
-                              all,
-                              one ->
-                                  one.creationDate().compareTo(recommended.creationDate()) <= 0));
-            });
+        .flatMap(found -> {
+          if (found.isEmpty()) {
+            throw AwsFailures.exception(
+                Category.NOT_YET,
+                "The SSM parameter %s does not refer to an available image".formatted(parameter));
+          }
+          Image recommended = found.getFirst();
+          return new ImageSearch(calls, account, image)
+              .describe(
+                  recommended.ownerId(),
+                  recommended.name().replaceFirst("-v\\d{8}$", "-v*"),
+                  true,
+                  cpu)
+              .map(all ->
+                  toFound(
+                      parameter,
+                      all,
+                      one -> one.creationDate().compareTo(recommended.creationDate()) <= 0));
+        });
   }
 
   private Uni<String> architecture(Account account, String type) {
@@ -124,16 +113,14 @@ public final class AwsImageSource implements ImageSource {
       return Uni.createFrom().item(known);
     }
     return InstanceTypes.find(calls, account, type)
-        .map(
-            found ->
-                found
-                    .map(ImageDriver::architectureOf)
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                Category.INVALID,
-                                "The instance type %s is not offered in %s"
-                                    .formatted(type, account.scope()))))
+        .map(found ->
+            found
+                .map(ImageDriver::architectureOf)
+                .orElseThrow(() ->
+                    AwsFailures.exception(
+                        Category.INVALID,
+                        "The instance type %s is not offered in %s"
+                            .formatted(type, account.scope()))))
         .invoke(processor -> processors.put(place, processor));
   }
 
@@ -141,13 +128,12 @@ public final class AwsImageSource implements ImageSource {
     return new Found(
         key,
         images.stream()
-            .map(
-                image ->
-                    new CloudImage(
-                        image.imageId(),
-                        Objects.requireNonNullElse(image.name(), image.imageId()),
-                        image.creationDate() == null ? null : Instant.parse(image.creationDate()),
-                        offered.test(image)))
+            .map(image ->
+                new CloudImage(
+                    image.imageId(),
+                    Objects.requireNonNullElse(image.name(), image.imageId()),
+                    image.creationDate() == null ? null : Instant.parse(image.creationDate()),
+                    offered.test(image)))
             .toList());
   }
 }

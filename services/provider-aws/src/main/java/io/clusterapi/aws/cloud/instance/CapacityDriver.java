@@ -32,10 +32,9 @@ public final class CapacityDriver extends LookedUpDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String name) {
     return InstanceTypes.find(calls, attempt.account(), name)
-        .map(
-            type ->
-                PartOutcome.ready(
-                    name, type.map(found -> capacity(found).attributes()).orElse(Map.of())));
+        .map(type ->
+            PartOutcome.ready(
+                name, type.map(found -> capacity(found).attributes()).orElse(Map.of())));
   }
 
   private static Capacity capacity(InstanceTypeInfo type) {

@@ -40,11 +40,10 @@ public final class ConsoleDriver extends BootLogDriver {
             AwsCalls.READ,
             "GetConsoleOutput of " + instance,
             ec2 -> ec2.getConsoleOutput(r -> r.instanceId(instance).latest(latest)))
-        .map(
-            answer ->
-                answer.output() == null
-                    ? ""
-                    : new String(
-                        Base64.getMimeDecoder().decode(answer.output()), StandardCharsets.UTF_8));
+        .map(answer ->
+            answer.output() == null
+                ? ""
+                : new String(
+                    Base64.getMimeDecoder().decode(answer.output()), StandardCharsets.UTF_8));
   }
 }

@@ -65,11 +65,10 @@ public final class ImageDriver extends LookedUpDriver {
               ""));
     }
     return architecture(attempt, image.type())
-        .flatMap(
-            cpu ->
-                image.eksFamily() == null
-                    ? newest(attempt, image, cpu)
-                    : recommended(attempt, image, cpu));
+        .flatMap(cpu ->
+            image.eksFamily() == null
+                ? newest(attempt, image, cpu)
+                : recommended(attempt, image, cpu));
   }
 
   /** The image that EKS recommends for the minor version. */
@@ -78,17 +77,16 @@ public final class ImageDriver extends LookedUpDriver {
     return LimitedCalls.absentIfUnknown(calls.readParameter(attempt.account(), name))
         .onItem()
         .ifNull()
-        .failWith(
-            () ->
-                CloudException.of(
-                    Category.NOT_YET,
-                    nameImageField(
-                        Diagnosis.of(
-                                "Found no EKS image under the SSM parameter %s in %s"
-                                    .formatted(name, attempt.account().scope()))
-                            .fix("choose another version or set"),
-                        attempt,
-                        "")))
+        .failWith(() ->
+            CloudException.of(
+                Category.NOT_YET,
+                nameImageField(
+                    Diagnosis.of(
+                            "Found no EKS image under the SSM parameter %s in %s"
+                                .formatted(name, attempt.account().scope()))
+                        .fix("choose another version or set"),
+                    attempt,
+                    "")))
         .map(Optional::of);
   }
 
@@ -133,19 +131,18 @@ public final class ImageDriver extends LookedUpDriver {
       return Uni.createFrom().item(known);
     }
     return InstanceTypes.find(calls, attempt.account(), type)
-        .map(
-            found -> {
-              if (found.isEmpty()) {
-                throw CloudException.of(
-                    Category.INVALID,
-                    Diagnosis.at(
-                        ofBastion(attempt)
-                            ? "spec.bastion.instanceType"
-                            : field(attempt, "instanceType"),
-                        "%s is not offered in %s".formatted(type, attempt.account().scope())));
-              }
-              return architectureOf(found.get());
-            })
+        .map(found -> {
+          if (found.isEmpty()) {
+            throw CloudException.of(
+                Category.INVALID,
+                Diagnosis.at(
+                    ofBastion(attempt)
+                        ? "spec.bastion.instanceType"
+                        : field(attempt, "instanceType"),
+                    "%s is not offered in %s".formatted(type, attempt.account().scope())));
+          }
+          return architectureOf(found.get());
+        })
         .invoke(processor -> processors.put(place, processor));
   }
 
@@ -153,28 +150,25 @@ public final class ImageDriver extends LookedUpDriver {
     ImageSearch search = new ImageSearch(calls, attempt.account(), image);
     return search
         .find(image.version(), cpu)
-        .flatMap(
-            found -> {
-              if (!found.isEmpty()) {
-                return Uni.createFrom().item(Optional.of(found.getFirst().imageId()));
-              }
-              Diagnosis problem =
-                  Diagnosis.of(
-                          "Expected a %s image of owner %s named %s, found none in %s"
-                              .formatted(
-                                  cpu,
-                                  image.owner(),
-                                  search.namePattern(image.version()),
-                                  attempt.account().scope()))
-                      .fix("publish one or set");
-              Uni<String> suggestion =
-                  suggestsVersions ? search.suggestVersions(cpu) : Uni.createFrom().item("");
-              return suggestion.flatMap(
-                  text ->
-                      Uni.createFrom()
-                          .failure(
-                              CloudException.of(
-                                  Category.NOT_YET, nameImageField(problem, attempt, text))));
-            });
+        .flatMap(found -> {
+          if (!found.isEmpty()) {
+            return Uni.createFrom().item(Optional.of(found.getFirst().imageId()));
+          }
+          Diagnosis problem =
+              Diagnosis.of(
+                      "Expected a %s image of owner %s named %s, found none in %s"
+                          .formatted(
+                              cpu,
+                              image.owner(),
+                              search.namePattern(image.version()),
+                              attempt.account().scope()))
+                  .fix("publish one or set");
+          Uni<String> suggestion =
+              suggestsVersions ? search.suggestVersions(cpu) : Uni.createFrom().item("");
+          return suggestion.flatMap(text ->
+              Uni.createFrom()
+                  .failure(
+                      CloudException.of(Category.NOT_YET, nameImageField(problem, attempt, text))));
+        });
   }
 }

@@ -33,44 +33,38 @@ public record ImageSearch(AwsCalls calls, Account account, Params.Image image) {
             AwsCalls.READ,
             "DescribeImages " + name,
             ec2 ->
-                ec2.describeImages(
-                    r ->
-                        r.owners(owner)
-                            .includeDeprecated(deprecated ? true : null)
-                            .filters(
-                                AwsCalls.filter("name", name),
-                                AwsCalls.filter("architecture", architectures),
-                                AwsCalls.filter("state", "available"),
-                                AwsCalls.filter("virtualization-type", "hvm"))))
-        .map(
-            answer ->
-                answer.images().stream()
-                    .sorted(Comparator.comparing(Image::creationDate).reversed())
-                    .toList());
+                ec2.describeImages(r ->
+                    r.owners(owner)
+                        .includeDeprecated(deprecated ? true : null)
+                        .filters(
+                            AwsCalls.filter("name", name),
+                            AwsCalls.filter("architecture", architectures),
+                            AwsCalls.filter("state", "available"),
+                            AwsCalls.filter("virtualization-type", "hvm"))))
+        .map(answer ->
+            answer.images().stream()
+                .sorted(Comparator.comparing(Image::creationDate).reversed())
+                .toList());
   }
 
   /** The images for the machine's version, described for users. Empty if the search fails. */
   public Uni<List<String>> listCandidates() {
     return OptionalRead.orElse(find(image.version(), "x86_64", "arm64"), List.<Image>of())
-        .map(
-            all ->
-                all.stream()
-                    .map(
-                        one ->
-                            "%s (%s, %s)"
-                                .formatted(one.imageId(), one.name(), one.architectureAsString()))
-                    .toList());
+        .map(all ->
+            all.stream()
+                .map(one ->
+                    "%s (%s, %s)".formatted(one.imageId(), one.name(), one.architectureAsString()))
+                .toList());
   }
 
   /** A further sentence with the nearest versions that have an image; empty if none is known. */
   Uni<String> suggestVersions(String architecture) {
     return OptionalRead.orElse(find("*", architecture), List.<Image>of())
-        .map(
-            all ->
-                all.stream()
-                    .flatMap(one -> VERSION.matcher(one.name()).results().limit(1))
-                    .map(MatchResult::group)
-                    .sorted(Alternatives.nearestTo(image.version())))
+        .map(all ->
+            all.stream()
+                .flatMap(one -> VERSION.matcher(one.name()).results().limit(1))
+                .map(MatchResult::group)
+                .sorted(Alternatives.nearestTo(image.version())))
         .map(versions -> Alternatives.describe(". Images exist for the versions ", versions));
   }
 }

@@ -106,11 +106,10 @@ public final class InstanceDriver extends Ec2Driver {
             AwsCalls.READ,
             "DescribeInstances for " + attempt.owner().name(),
             ec2 -> ec2.describeInstances(r -> r.filters(filters)))
-        .map(
-            answer ->
-                answer.reservations().stream()
-                    .flatMap(reservation -> reservation.instances().stream())
-                    .toList());
+        .map(answer ->
+            answer.reservations().stream()
+                .flatMap(reservation -> reservation.instances().stream())
+                .toList());
   }
 
   @Override
@@ -136,11 +135,10 @@ public final class InstanceDriver extends Ec2Driver {
     }
     return userDataSource
         .of(attempt, instance)
-        .flatMap(
-            userData ->
-                run(attempt, instance, userData, attempt.token())
-                    .onFailure(InstanceDriver::otherParameters)
-                    .recoverWithUni(_ -> runAnew(attempt, instance, userData)));
+        .flatMap(userData ->
+            run(attempt, instance, userData, attempt.token())
+                .onFailure(InstanceDriver::otherParameters)
+                .recoverWithUni(_ -> runAnew(attempt, instance, userData)));
   }
 
   private Uni<String> run(
@@ -171,33 +169,30 @@ public final class InstanceDriver extends Ec2Driver {
    */
   private Uni<String> runAnew(PartTry attempt, Params.Instance instance, String userData) {
     return started(attempt, AwsCalls.mine(attempt))
-        .flatMap(
-            found -> {
-              Optional<Instance> alive =
-                  found.stream()
-                      .filter(one -> ALIVE.contains(one.state().nameAsString()))
-                      .findFirst();
-              if (alive.isPresent()) {
-                return Uni.createFrom().item(alive.get().instanceId());
-              }
-              if (!found.isEmpty()) {
-                throw AwsFailures.exception(Category.ENDED, ended(found.getFirst()));
-              }
-              if (!absences.believed(attempt.token())) {
-                throw AwsFailures.exception(
-                    Category.UNKNOWN_OUTCOME,
-                    ("An earlier RunInstances call for %s used different parameters and may have launched an"
-                            + " instance: the provider searches for that instance before it launches another one")
-                        .formatted(attempt.owner().name()));
-              }
-              String token =
-                  ChildNames.token(
-                      attempt.token(),
-                      attempt.request().parameters(),
-                      attempt.input(PartKinds.KEY_IMAGE),
-                      userData);
-              return run(attempt, instance, userData, token);
-            });
+        .flatMap(found -> {
+          Optional<Instance> alive =
+              found.stream().filter(one -> ALIVE.contains(one.state().nameAsString())).findFirst();
+          if (alive.isPresent()) {
+            return Uni.createFrom().item(alive.get().instanceId());
+          }
+          if (!found.isEmpty()) {
+            throw AwsFailures.exception(Category.ENDED, ended(found.getFirst()));
+          }
+          if (!absences.believed(attempt.token())) {
+            throw AwsFailures.exception(
+                Category.UNKNOWN_OUTCOME,
+                ("An earlier RunInstances call for %s used different parameters and may have launched an"
+                        + " instance: the provider searches for that instance before it launches another one")
+                    .formatted(attempt.owner().name()));
+          }
+          String token =
+              ChildNames.token(
+                  attempt.token(),
+                  attempt.request().parameters(),
+                  attempt.input(PartKinds.KEY_IMAGE),
+                  userData);
+          return run(attempt, instance, userData, token);
+        });
   }
 
   private static boolean otherParameters(Throwable failure) {
@@ -223,20 +218,17 @@ public final class InstanceDriver extends Ec2Driver {
             AwsCalls.READ,
             "DescribeInstances " + id,
             ec2 -> ec2.describeInstances(r -> r.filters(AwsCalls.filter("instance-id", id))))
-        .map(
-            answer ->
-                answer.reservations().stream()
-                    .flatMap(reservation -> reservation.instances().stream())
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                Category.NOT_FOUND, "Instance " + id + " was not found in AWS")))
-        .flatMap(
-            found ->
-                groups(attempt.account(), found, wanted)
-                    .flatMap(_ -> retag(attempt, found, wanted.tags()))
-                    .map(_ -> outcome(found)));
+        .map(answer ->
+            answer.reservations().stream()
+                .flatMap(reservation -> reservation.instances().stream())
+                .findFirst()
+                .orElseThrow(() ->
+                    AwsFailures.exception(
+                        Category.NOT_FOUND, "Instance " + id + " was not found in AWS")))
+        .flatMap(found ->
+            groups(attempt.account(), found, wanted)
+                .flatMap(_ -> retag(attempt, found, wanted.tags()))
+                .map(_ -> outcome(found)));
   }
 
   /**
@@ -341,14 +333,13 @@ public final class InstanceDriver extends Ec2Driver {
             AwsCalls.READ,
             "DescribeInstances",
             ec2 -> ec2.describeInstances(r -> r.filters(filters)))
-        .map(
-            answer -> {
-              Map<String, Sighting> found = new HashMap<>();
-              answer.reservations().stream()
-                  .flatMap(reservation -> reservation.instances().stream())
-                  .forEach(instance -> found.put(instance.instanceId(), sighting(instance)));
-              return found;
-            });
+        .map(answer -> {
+          Map<String, Sighting> found = new HashMap<>();
+          answer.reservations().stream()
+              .flatMap(reservation -> reservation.instances().stream())
+              .forEach(instance -> found.put(instance.instanceId(), sighting(instance)));
+          return found;
+        });
   }
 
   private static Sighting sighting(Instance instance) {
@@ -399,10 +390,8 @@ public final class InstanceDriver extends Ec2Driver {
 
   private static Stream<InstanceNetworkInterface> firstInterface(Instance instance) {
     return instance.networkInterfaces().stream()
-        .filter(
-            one ->
-                one.attachment() != null
-                    && Integer.valueOf(0).equals(one.attachment().deviceIndex()));
+        .filter(one ->
+            one.attachment() != null && Integer.valueOf(0).equals(one.attachment().deviceIndex()));
   }
 
   private static String zone(Instance instance) {

@@ -68,26 +68,23 @@ final class InstanceRequest {
     }
     if (instance.spot() != null) {
       String price = instance.spot().maxPrice();
-      request.instanceMarketOptions(
-          market ->
-              market
-                  .marketType(MarketType.SPOT)
-                  .spotOptions(
-                      spot ->
-                          spot.spotInstanceType(SpotInstanceType.ONE_TIME)
-                              .instanceInterruptionBehavior(InstanceInterruptionBehavior.TERMINATE)
-                              .maxPrice(price == null || price.isEmpty() ? null : price)));
+      request.instanceMarketOptions(market ->
+          market
+              .marketType(MarketType.SPOT)
+              .spotOptions(spot ->
+                  spot.spotInstanceType(SpotInstanceType.ONE_TIME)
+                      .instanceInterruptionBehavior(InstanceInterruptionBehavior.TERMINATE)
+                      .maxPrice(price == null || price.isEmpty() ? null : price)));
     }
     Params.Metadata metadata = instance.metadata();
-    request.metadataOptions(
-        options ->
-            options
-                .httpEndpoint(metadata.endpoint())
-                .httpProtocolIpv6(metadata.ipv6())
-                .httpPutResponseHopLimit(
-                    metadata.hopLimit() == null ? null : metadata.hopLimit().intValue())
-                .httpTokens(metadata.tokens())
-                .instanceMetadataTags(metadata.instanceTags()));
+    request.metadataOptions(options ->
+        options
+            .httpEndpoint(metadata.endpoint())
+            .httpProtocolIpv6(metadata.ipv6())
+            .httpPutResponseHopLimit(
+                metadata.hopLimit() == null ? null : metadata.hopLimit().intValue())
+            .httpTokens(metadata.tokens())
+            .instanceMetadataTags(metadata.instanceTags()));
     List<BlockDeviceMapping> disks = new ArrayList<>();
     if (instance.rootDisk() != null) {
       disks.add(disk(instance.rootDisk(), rootDevice));
@@ -104,14 +101,13 @@ final class InstanceRequest {
       }
       return;
     }
-    request.placement(
-        placement ->
-            placement
-                .tenancy(tenancy)
-                .groupName(where.group())
-                .partitionNumber(where.partition() == null ? null : where.partition().intValue())
-                .hostId(where.host())
-                .affinity(where.affinity()));
+    request.placement(placement ->
+        placement
+            .tenancy(tenancy)
+            .groupName(where.group())
+            .partitionNumber(where.partition() == null ? null : where.partition().intValue())
+            .hostId(where.host())
+            .affinity(where.affinity()));
   }
 
   private static void reservation(
@@ -119,16 +115,14 @@ final class InstanceRequest {
     if (reservation == null) {
       return;
     }
-    request.capacityReservationSpecification(
-        wanted -> {
-          if (reservation.id() != null) {
-            wanted.capacityReservationTarget(
-                target -> target.capacityReservationId(reservation.id()));
-          }
-          if (reservation.preference() != null) {
-            wanted.capacityReservationPreference(preference(reservation.preference()));
-          }
-        });
+    request.capacityReservationSpecification(wanted -> {
+      if (reservation.id() != null) {
+        wanted.capacityReservationTarget(target -> target.capacityReservationId(reservation.id()));
+      }
+      if (reservation.preference() != null) {
+        wanted.capacityReservationPreference(preference(reservation.preference()));
+      }
+    });
     if (reservation.block()) {
       request.instanceMarketOptions(market -> market.marketType(MarketType.CAPACITY_BLOCK));
     }
@@ -144,12 +138,11 @@ final class InstanceRequest {
 
   private static void names(RunInstancesRequest.Builder request, Params.PrivateName name) {
     if (name != null) {
-      request.privateDnsNameOptions(
-          options ->
-              options
-                  .hostnameType(name.type())
-                  .enableResourceNameDnsARecord(name.a())
-                  .enableResourceNameDnsAAAARecord(name.aaaa()));
+      request.privateDnsNameOptions(options ->
+          options
+              .hostnameType(name.type())
+              .enableResourceNameDnsARecord(name.a())
+              .enableResourceNameDnsAAAARecord(name.aaaa()));
     }
   }
 

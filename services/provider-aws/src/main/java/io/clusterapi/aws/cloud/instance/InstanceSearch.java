@@ -44,12 +44,11 @@ public final class InstanceSearch {
     return instance.search() == null
         ? Uni.createFrom().item(instance)
         : groups(account, instance.search())
-            .map(
-                found -> {
-                  List<String> all = new ArrayList<>(instance.securityGroups());
-                  all.addAll(found);
-                  return instance.in(instance.subnet(), all.stream().distinct().toList());
-                });
+            .map(found -> {
+              List<String> all = new ArrayList<>(instance.securityGroups());
+              all.addAll(found);
+              return instance.in(instance.subnet(), all.stream().distinct().toList());
+            });
   }
 
   /**
@@ -71,21 +70,19 @@ public final class InstanceSearch {
         search.subnet().subList(0, search.subnet().size() - (zone.isPresent() ? 1 : 0));
     return usable(account, search.vpc(), others, !instance.subnet().isEmpty())
         .map(usable -> fitting(usable, zone, instance))
-        .flatMap(
-            found ->
-                found.size() > 1 && Boolean.TRUE.equals(instance.publicIp())
-                    ? preferPublic(account, found)
-                    : Uni.createFrom().item(found.getFirst()))
+        .flatMap(found ->
+            found.size() > 1 && Boolean.TRUE.equals(instance.publicIp())
+                ? preferPublic(account, found)
+                : Uni.createFrom().item(found.getFirst()))
         .map(Subnet::subnetId);
   }
 
   public Uni<Set<String>> zones(Account account, AwsCheck.ZonesOfSubnets query) {
     return usable(account, query.vpc(), query.filters(), query.named())
-        .map(
-            found ->
-                found.stream()
-                    .map(Subnet::availabilityZone)
-                    .collect(Collectors.toCollection(TreeSet::new)));
+        .map(found ->
+            found.stream()
+                .map(Subnet::availabilityZone)
+                .collect(Collectors.toCollection(TreeSet::new)));
   }
 
   private Uni<List<Subnet>> usable(
@@ -96,11 +93,10 @@ public final class InstanceSearch {
             AwsCalls.READ,
             "DescribeSubnets by spec.subnet",
             ec2 -> ec2.describeSubnets(r -> r.filters(filters(vpc, wanted))))
-        .map(
-            answer ->
-                answer.subnets().stream()
-                    .filter(one -> named || !SubnetSearchDriver.isForPods(one))
-                    .toList());
+        .map(answer ->
+            answer.subnets().stream()
+                .filter(one -> named || !SubnetSearchDriver.isForPods(one))
+                .toList());
   }
 
   private static List<Subnet> fitting(
@@ -169,14 +165,13 @@ public final class InstanceSearch {
             AwsCalls.READ,
             "DescribeSecurityGroups by spec.additionalSecurityGroups[].filters",
             ec2 -> ec2.describeSecurityGroups(r -> r.filters(filters(search.vpc(), wanted))))
-        .map(
-            answer -> {
-              if (answer.securityGroups().isEmpty()) {
-                throw nothing(
-                    "spec.additionalSecurityGroups[]", wanted, search.vpc(), "correct the filters");
-              }
-              return answer.securityGroups().stream().map(SecurityGroup::groupId).sorted().toList();
-            });
+        .map(answer -> {
+          if (answer.securityGroups().isEmpty()) {
+            throw nothing(
+                "spec.additionalSecurityGroups[]", wanted, search.vpc(), "correct the filters");
+          }
+          return answer.securityGroups().stream().map(SecurityGroup::groupId).sorted().toList();
+        });
   }
 
   static List<Filter> filters(String vpc, List<Params.Filter> wanted) {

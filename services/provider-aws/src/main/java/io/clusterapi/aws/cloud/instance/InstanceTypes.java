@@ -23,10 +23,9 @@ public final class InstanceTypes {
             "DescribeInstanceTypes " + name,
             ec2 -> ec2.describeInstanceTypes(r -> r.instanceTypesWithStrings(name)))
         .map(answer -> answer.instanceTypes().stream().findFirst())
-        .onFailure(
-            failure ->
-                failure instanceof CloudException cloud
-                    && cloud.failure().code().equals("InvalidInstanceType"))
+        .onFailure(failure ->
+            failure instanceof CloudException cloud
+                && cloud.failure().code().equals("InvalidInstanceType"))
         .recoverWithItem(Optional.empty());
   }
 }

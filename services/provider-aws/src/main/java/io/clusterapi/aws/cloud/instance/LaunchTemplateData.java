@@ -31,35 +31,32 @@ final class LaunchTemplateData {
             .imageId(image)
             .instanceType(settings.type())
             .userData(userData)
-            .metadataOptions(
-                options ->
-                    options
-                        .httpEndpoint(metadata.endpoint())
-                        .httpProtocolIpv6(metadata.ipv6())
-                        .httpPutResponseHopLimit(
-                            metadata.hopLimit() == null ? null : metadata.hopLimit().intValue())
-                        .httpTokens(metadata.tokens())
-                        .instanceMetadataTags(metadata.instanceTags()))
+            .metadataOptions(options ->
+                options
+                    .httpEndpoint(metadata.endpoint())
+                    .httpProtocolIpv6(metadata.ipv6())
+                    .httpPutResponseHopLimit(
+                        metadata.hopLimit() == null ? null : metadata.hopLimit().intValue())
+                    .httpTokens(metadata.tokens())
+                    .instanceMetadataTags(metadata.instanceTags()))
             .tagSpecifications(
                 Stream.of(ResourceType.INSTANCE, ResourceType.VOLUME)
-                    .map(
-                        type ->
-                            LaunchTemplateTagSpecificationRequest.builder()
-                                .resourceType(type)
-                                .tags(AwsCalls.tags(template.instanceTags()))
-                                .build())
+                    .map(type ->
+                        LaunchTemplateTagSpecificationRequest.builder()
+                            .resourceType(type)
+                            .tags(AwsCalls.tags(template.instanceTags()))
+                            .build())
                     .toList());
     if (settings.primaryIpv6() == null) {
       data.securityGroupIds(settings.securityGroups());
     } else {
-      data.networkInterfaces(
-          first ->
-              first
-                  .deviceIndex(0)
-                  .groups(settings.securityGroups())
-                  .ipv6AddressCount(1)
-                  .primaryIpv6(true)
-                  .deleteOnTermination(true));
+      data.networkInterfaces(first ->
+          first
+              .deviceIndex(0)
+              .groups(settings.securityGroups())
+              .ipv6AddressCount(1)
+              .primaryIpv6(true)
+              .deleteOnTermination(true));
     }
     if (!settings.keyName().isEmpty()) {
       data.keyName(settings.keyName());
@@ -69,21 +66,18 @@ final class LaunchTemplateData {
     }
     if (settings.spot() != null) {
       String price = settings.spot().maxPrice();
-      data.instanceMarketOptions(
-          market ->
-              market
-                  .marketType(MarketType.SPOT)
-                  .spotOptions(
-                      spot -> spot.maxPrice(price == null || price.isEmpty() ? null : price)));
+      data.instanceMarketOptions(market ->
+          market
+              .marketType(MarketType.SPOT)
+              .spotOptions(spot -> spot.maxPrice(price == null || price.isEmpty() ? null : price)));
     }
     Params.PrivateName name = settings.privateName();
     if (name != null) {
-      data.privateDnsNameOptions(
-          options ->
-              options
-                  .hostnameType(name.type())
-                  .enableResourceNameDnsARecord(name.a())
-                  .enableResourceNameDnsAAAARecord(name.aaaa()));
+      data.privateDnsNameOptions(options ->
+          options
+              .hostnameType(name.type())
+              .enableResourceNameDnsARecord(name.a())
+              .enableResourceNameDnsAAAARecord(name.aaaa()));
     }
     List<LaunchTemplateBlockDeviceMappingRequest> disks = new ArrayList<>();
     if (settings.rootDisk() != null) {
@@ -97,15 +91,14 @@ final class LaunchTemplateData {
     EbsBlockDevice volume = InstanceRequest.disk(disk, device).ebs();
     return LaunchTemplateBlockDeviceMappingRequest.builder()
         .deviceName(device)
-        .ebs(
-            ebs ->
-                ebs.deleteOnTermination(true)
-                    .volumeSize(volume.volumeSize())
-                    .volumeType(volume.volumeTypeAsString())
-                    .iops(volume.iops())
-                    .throughput(volume.throughput())
-                    .encrypted(volume.encrypted())
-                    .kmsKeyId(volume.kmsKeyId()))
+        .ebs(ebs ->
+            ebs.deleteOnTermination(true)
+                .volumeSize(volume.volumeSize())
+                .volumeType(volume.volumeTypeAsString())
+                .iops(volume.iops())
+                .throughput(volume.throughput())
+                .encrypted(volume.encrypted())
+                .kmsKeyId(volume.kmsKeyId()))
         .build();
   }
 }

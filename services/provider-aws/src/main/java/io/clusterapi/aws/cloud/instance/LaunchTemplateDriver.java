@@ -83,30 +83,26 @@ public final class LaunchTemplateDriver implements PartDriver {
             AwsCalls.READ,
             "DescribeLaunchTemplates",
             ec2 -> ec2.describeLaunchTemplates(r -> r.filters(filters)))
-        .map(
-            answer ->
-                answer.launchTemplates().stream().map(LaunchTemplate::launchTemplateId).toList());
+        .map(answer ->
+            answer.launchTemplates().stream().map(LaunchTemplate::launchTemplateId).toList());
   }
 
   @Override
   public Uni<String> create(PartTry attempt) {
     PoolParams.LaunchTemplate wanted = attempt.parameters(PoolParams.LaunchTemplate.class);
     return data(attempt, wanted)
-        .flatMap(
-            data ->
-                calls.ec2(
-                    attempt.account(),
-                    AwsCalls.CREATE,
-                    "CreateLaunchTemplate " + wanted.name(),
-                    ec2 ->
-                        ec2.createLaunchTemplate(
-                            r ->
-                                r.launchTemplateName(wanted.name())
-                                    .versionDescription(description(attempt))
-                                    .launchTemplateData(data)
-                                    .tagSpecifications(
-                                        AwsCalls.tags(
-                                            ResourceType.LAUNCH_TEMPLATE, wanted.tags())))))
+        .flatMap(data ->
+            calls.ec2(
+                attempt.account(),
+                AwsCalls.CREATE,
+                "CreateLaunchTemplate " + wanted.name(),
+                ec2 ->
+                    ec2.createLaunchTemplate(r ->
+                        r.launchTemplateName(wanted.name())
+                            .versionDescription(description(attempt))
+                            .launchTemplateData(data)
+                            .tagSpecifications(
+                                AwsCalls.tags(ResourceType.LAUNCH_TEMPLATE, wanted.tags())))))
         .map(answer -> answer.launchTemplate().launchTemplateId());
   }
 
@@ -126,37 +122,30 @@ public final class LaunchTemplateDriver implements PartDriver {
             AwsCalls.READ,
             "DescribeLaunchTemplateVersions " + id,
             ec2 -> ec2.describeLaunchTemplateVersions(r -> r.launchTemplateId(id)))
-        .flatMap(
-            answer -> {
-              List<LaunchTemplateVersion> versions = answer.launchTemplateVersions();
-              // An update always writes: a stale list may hide a later version with other contents.
-              Optional<Long> written =
-                  versions.stream()
-                      .max(Comparator.comparing(LaunchTemplateVersion::versionNumber))
-                      .filter(
-                          latest ->
-                              attempt.request().verb() == PartRequest.Verb.ENSURE
-                                  && description(attempt).equals(latest.versionDescription()))
-                      .map(LaunchTemplateVersion::versionNumber);
-              return written
-                  .map(number -> Uni.createFrom().item(number))
-                  .orElseGet(
-                      () ->
-                          deleteOld(
-                                  attempt.account(),
-                                  id,
-                                  wanted.pinned() == null ? versions : List.of())
-                              .flatMap(_ -> addVersion(attempt, id, wanted)));
-            })
-        .map(
-            number ->
-                PartOutcome.ready(
-                    id,
-                    Map.of(
-                        PoolParams.REVISION,
-                        wanted.revision(),
-                        PoolParams.VERSION,
-                        number.toString())));
+        .flatMap(answer -> {
+          List<LaunchTemplateVersion> versions = answer.launchTemplateVersions();
+          // An update always writes: a stale list may hide a later version with other contents.
+          Optional<Long> written =
+              versions.stream()
+                  .max(Comparator.comparing(LaunchTemplateVersion::versionNumber))
+                  .filter(latest ->
+                      attempt.request().verb() == PartRequest.Verb.ENSURE
+                          && description(attempt).equals(latest.versionDescription()))
+                  .map(LaunchTemplateVersion::versionNumber);
+          return written
+              .map(number -> Uni.createFrom().item(number))
+              .orElseGet(() ->
+                  deleteOld(attempt.account(), id, wanted.pinned() == null ? versions : List.of())
+                      .flatMap(_ -> addVersion(attempt, id, wanted)));
+        })
+        .map(number ->
+            PartOutcome.ready(
+                id,
+                Map.of(
+                    PoolParams.REVISION,
+                    wanted.revision(),
+                    PoolParams.VERSION,
+                    number.toString())));
   }
 
   /**
@@ -187,18 +176,16 @@ public final class LaunchTemplateDriver implements PartDriver {
 
   private Uni<Long> addVersion(PartTry attempt, String id, PoolParams.LaunchTemplate wanted) {
     return data(attempt, wanted)
-        .flatMap(
-            data ->
-                calls.ec2(
-                    attempt.account(),
-                    AwsCalls.CREATE,
-                    "CreateLaunchTemplateVersion of " + id,
-                    ec2 ->
-                        ec2.createLaunchTemplateVersion(
-                            r ->
-                                r.launchTemplateId(id)
-                                    .versionDescription(description(attempt))
-                                    .launchTemplateData(data))))
+        .flatMap(data ->
+            calls.ec2(
+                attempt.account(),
+                AwsCalls.CREATE,
+                "CreateLaunchTemplateVersion of " + id,
+                ec2 ->
+                    ec2.createLaunchTemplateVersion(r ->
+                        r.launchTemplateId(id)
+                            .versionDescription(description(attempt))
+                            .launchTemplateData(data))))
         .map(answer -> answer.launchTemplateVersion().versionNumber());
   }
 
@@ -213,10 +200,9 @@ public final class LaunchTemplateDriver implements PartDriver {
         wanted.settings().rootDisk() == null || image == null
             ? Uni.createFrom().item(EKS_ROOT_DEVICE)
             : rootDevices.of(attempt.account(), image);
-    return rootDevice.flatMap(
-        device ->
-            userData(attempt, wanted)
-                .map(userData -> LaunchTemplateData.of(wanted, image, device, userData)));
+    return rootDevice.flatMap(device ->
+        userData(attempt, wanted)
+            .map(userData -> LaunchTemplateData.of(wanted, image, device, userData)));
   }
 
   private Uni<String> userData(PartTry attempt, PoolParams.LaunchTemplate wanted) {
@@ -283,17 +269,15 @@ public final class LaunchTemplateDriver implements PartDriver {
                 AwsCalls.filter(
                     "tag:" + AwsTags.OWNER_UID,
                     parts.stream().map(PartWatchRequest::mark).toArray(String[]::new))))
-        .map(
-            found ->
-                parts.stream()
-                    .map(
-                        part ->
-                            Sighting.of(
-                                part.id(),
-                                found.contains(part.id())
-                                    ? Sighting.Presence.READY
-                                    : Sighting.Presence.UNKNOWN,
-                                Map.of()))
-                    .toList());
+        .map(found ->
+            parts.stream()
+                .map(part ->
+                    Sighting.of(
+                        part.id(),
+                        found.contains(part.id())
+                            ? Sighting.Presence.READY
+                            : Sighting.Presence.UNKNOWN,
+                        Map.of()))
+                .toList());
   }
 }

@@ -27,17 +27,16 @@ final class LifecycleHooks {
     return group.hooks() == null
         ? null
         : group.hooks().stream()
-            .map(
-                hook ->
-                    LifecycleHookSpecification.builder()
-                        .lifecycleHookName(hook.name())
-                        .lifecycleTransition(hook.transition())
-                        .heartbeatTimeout(hook.heartbeatSeconds())
-                        .defaultResult(hook.defaultResult())
-                        .notificationTargetARN(hook.target())
-                        .roleARN(hook.role())
-                        .notificationMetadata(hook.metadata())
-                        .build())
+            .map(hook ->
+                LifecycleHookSpecification.builder()
+                    .lifecycleHookName(hook.name())
+                    .lifecycleTransition(hook.transition())
+                    .heartbeatTimeout(hook.heartbeatSeconds())
+                    .defaultResult(hook.defaultResult())
+                    .notificationTargetARN(hook.target())
+                    .roleARN(hook.role())
+                    .notificationMetadata(hook.metadata())
+                    .build())
             .toList();
   }
 
@@ -70,24 +69,23 @@ final class LifecycleHooks {
             AwsCalls.READ,
             "DescribeLifecycleHooks of " + name,
             client -> client.describeLifecycleHooks(r -> r.autoScalingGroupName(name)))
-        .chain(
-            answer -> {
-              Uni<Void> steps = Uni.createFrom().voidItem();
-              for (Hook wanted : group.hooks()) {
-                Optional<Hook> found =
-                    answer.lifecycleHooks().stream()
-                        .filter(hook -> hook.lifecycleHookName().equals(wanted.name()))
-                        .map(LifecycleHooks::read)
-                        .findFirst();
-                if (found.isPresent() && losesValue(found.get(), wanted)) {
-                  steps = steps.chain(() -> delete(account, name, wanted.name()));
-                }
-                if (!found.equals(Optional.of(wanted))) {
-                  steps = steps.chain(() -> put(account, name, wanted));
-                }
-              }
-              return steps;
-            });
+        .chain(answer -> {
+          Uni<Void> steps = Uni.createFrom().voidItem();
+          for (Hook wanted : group.hooks()) {
+            Optional<Hook> found =
+                answer.lifecycleHooks().stream()
+                    .filter(hook -> hook.lifecycleHookName().equals(wanted.name()))
+                    .map(LifecycleHooks::read)
+                    .findFirst();
+            if (found.isPresent() && losesValue(found.get(), wanted)) {
+              steps = steps.chain(() -> delete(account, name, wanted.name()));
+            }
+            if (!found.equals(Optional.of(wanted))) {
+              steps = steps.chain(() -> put(account, name, wanted));
+            }
+          }
+          return steps;
+        });
   }
 
   /** An update keeps the values that it leaves out, and AWS takes no empty role or metadata. */
@@ -114,16 +112,15 @@ final class LifecycleHooks {
             AwsCalls.WRITE,
             "PutLifecycleHook " + hook.name() + " of spec.lifecycleHooks",
             client ->
-                client.putLifecycleHook(
-                    r ->
-                        r.autoScalingGroupName(group)
-                            .lifecycleHookName(hook.name())
-                            .lifecycleTransition(hook.transition())
-                            .heartbeatTimeout(hook.heartbeatSeconds())
-                            .defaultResult(hook.defaultResult())
-                            .notificationTargetARN(hook.target())
-                            .roleARN(hook.role())
-                            .notificationMetadata(hook.metadata())))
+                client.putLifecycleHook(r ->
+                    r.autoScalingGroupName(group)
+                        .lifecycleHookName(hook.name())
+                        .lifecycleTransition(hook.transition())
+                        .heartbeatTimeout(hook.heartbeatSeconds())
+                        .defaultResult(hook.defaultResult())
+                        .notificationTargetARN(hook.target())
+                        .roleARN(hook.role())
+                        .notificationMetadata(hook.metadata())))
         .replaceWithVoid();
   }
 

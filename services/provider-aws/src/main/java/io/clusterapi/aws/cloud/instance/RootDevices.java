@@ -32,17 +32,14 @@ final class RootDevices {
             AwsCalls.READ,
             "DescribeImages " + image,
             ec2 -> ec2.describeImages(r -> r.imageIds(image).includeDeprecated(true)))
-        .map(
-            answer ->
-                answer.images().stream()
-                    .map(Image::rootDeviceName)
-                    .filter(java.util.Objects::nonNull)
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                Category.NOT_YET,
-                                "The image %s has no root device".formatted(image))))
+        .map(answer ->
+            answer.images().stream()
+                .map(Image::rootDeviceName)
+                .filter(java.util.Objects::nonNull)
+                .findFirst()
+                .orElseThrow(() ->
+                    AwsFailures.exception(
+                        Category.NOT_YET, "The image %s has no root device".formatted(image))))
         .invoke(device -> names.put(image, device));
   }
 }

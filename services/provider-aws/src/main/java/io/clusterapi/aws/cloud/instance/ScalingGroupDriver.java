@@ -79,13 +79,11 @@ public final class ScalingGroupDriver implements PartDriver {
   public Uni<Optional<String>> find(PartTry attempt) {
     return describe(
             attempt.account(), List.of(attempt.parameters(PoolParams.ScalingGroup.class).name()))
-        .map(
-            found ->
-                found.stream()
-                    .filter(
-                        group -> attempt.owner().mark().equals(tags(group).get(AwsTags.OWNER_UID)))
-                    .map(AutoScalingGroup::autoScalingGroupName)
-                    .findFirst());
+        .map(found ->
+            found.stream()
+                .filter(group -> attempt.owner().mark().equals(tags(group).get(AwsTags.OWNER_UID)))
+                .map(AutoScalingGroup::autoScalingGroupName)
+                .findFirst());
   }
 
   public Uni<List<AutoScalingGroup>> describe(Account account, List<String> names) {
@@ -113,20 +111,19 @@ public final class ScalingGroupDriver implements PartDriver {
             AwsCalls.CREATE,
             "CreateAutoScalingGroup " + wanted.name(),
             client ->
-                client.createAutoScalingGroup(
-                    r ->
-                        r.autoScalingGroupName(wanted.name())
-                            .launchTemplate(wanted.mixed() == null ? template(attempt) : null)
-                            .mixedInstancesPolicy(policy(attempt, wanted.mixed()))
-                            .minSize(wanted.minSize())
-                            .maxSize(wanted.maxSize())
-                            .desiredCapacity(wanted.capacity())
-                            .vpcZoneIdentifier(String.join(",", wanted.subnets()))
-                            .defaultCooldown(wanted.coolDown())
-                            .defaultInstanceWarmup(wanted.warmup())
-                            .newInstancesProtectedFromScaleIn(true)
-                            .lifecycleHookSpecificationList(LifecycleHooks.specifications(wanted))
-                            .tags(tags(wanted))))
+                client.createAutoScalingGroup(r ->
+                    r.autoScalingGroupName(wanted.name())
+                        .launchTemplate(wanted.mixed() == null ? template(attempt) : null)
+                        .mixedInstancesPolicy(policy(attempt, wanted.mixed()))
+                        .minSize(wanted.minSize())
+                        .maxSize(wanted.maxSize())
+                        .desiredCapacity(wanted.capacity())
+                        .vpcZoneIdentifier(String.join(",", wanted.subnets()))
+                        .defaultCooldown(wanted.coolDown())
+                        .defaultInstanceWarmup(wanted.warmup())
+                        .newInstancesProtectedFromScaleIn(true)
+                        .lifecycleHookSpecificationList(LifecycleHooks.specifications(wanted))
+                        .tags(tags(wanted))))
         .replaceWith(wanted.name());
   }
 
@@ -139,23 +136,20 @@ public final class ScalingGroupDriver implements PartDriver {
     PoolParams.ScalingGroup wanted = attempt.parameters(PoolParams.ScalingGroup.class);
     Account account = attempt.account();
     return describe(account, List.of(name))
-        .map(
-            found ->
-                found.stream()
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                Category.NOT_FOUND,
-                                "Auto Scaling group " + name + " was not found in AWS")))
-        .flatMap(
-            group ->
-                update(attempt, wanted)
-                    .flatMap(_ -> suspendRebalancing(account, group))
-                    .flatMap(_ -> terminate(account, released(group, wanted.released())))
-                    .flatMap(_ -> hooks.apply(account, wanted))
-                    .flatMap(_ -> untag(account, name, attempt.removedTags()))
-                    .flatMap(_ -> tag(attempt, group, wanted)))
+        .map(found ->
+            found.stream()
+                .findFirst()
+                .orElseThrow(() ->
+                    AwsFailures.exception(
+                        Category.NOT_FOUND,
+                        "Auto Scaling group " + name + " was not found in AWS")))
+        .flatMap(group ->
+            update(attempt, wanted)
+                .flatMap(_ -> suspendRebalancing(account, group))
+                .flatMap(_ -> terminate(account, released(group, wanted.released())))
+                .flatMap(_ -> hooks.apply(account, wanted))
+                .flatMap(_ -> untag(account, name, attempt.removedTags()))
+                .flatMap(_ -> tag(attempt, group, wanted)))
         .replaceWith(PartOutcome.pending(name, LifecycleHooks.attributes(wanted)));
   }
 
@@ -166,21 +160,18 @@ public final class ScalingGroupDriver implements PartDriver {
             AwsCalls.WRITE,
             "UpdateAutoScalingGroup " + wanted.name(),
             client ->
-                client.updateAutoScalingGroup(
-                    r ->
-                        r.autoScalingGroupName(wanted.name())
-                            .launchTemplate(wanted.mixed() == null ? template(attempt) : null)
-                            .mixedInstancesPolicy(policy(attempt, wanted.mixed()))
-                            .minSize(wanted.minSize())
-                            .maxSize(wanted.maxSize())
-                            .desiredCapacity(wanted.autoscaled() ? null : wanted.capacity())
-                            .vpcZoneIdentifier(
-                                wanted.subnets().isEmpty()
-                                    ? null
-                                    : String.join(",", wanted.subnets()))
-                            .defaultCooldown(wanted.coolDown())
-                            .defaultInstanceWarmup(wanted.warmup())
-                            .newInstancesProtectedFromScaleIn(true)))
+                client.updateAutoScalingGroup(r ->
+                    r.autoScalingGroupName(wanted.name())
+                        .launchTemplate(wanted.mixed() == null ? template(attempt) : null)
+                        .mixedInstancesPolicy(policy(attempt, wanted.mixed()))
+                        .minSize(wanted.minSize())
+                        .maxSize(wanted.maxSize())
+                        .desiredCapacity(wanted.autoscaled() ? null : wanted.capacity())
+                        .vpcZoneIdentifier(
+                            wanted.subnets().isEmpty() ? null : String.join(",", wanted.subnets()))
+                        .defaultCooldown(wanted.coolDown())
+                        .defaultInstanceWarmup(wanted.warmup())
+                        .newInstancesProtectedFromScaleIn(true)))
         .replaceWithVoid();
   }
 
@@ -231,11 +222,10 @@ public final class ScalingGroupDriver implements PartDriver {
   public static List<String> released(AutoScalingGroup group, List<String> providerIds) {
     Set<String> released = Set.copyOf(providerIds);
     return group.instances().stream()
-        .filter(
-            member ->
-                !ScalingGroupStates.isTerminating(member)
-                    && released.contains(
-                        AwsNames.providerId(member.availabilityZone(), member.instanceId())))
+        .filter(member ->
+            !ScalingGroupStates.isTerminating(member)
+                && released.contains(
+                    AwsNames.providerId(member.availabilityZone(), member.instanceId())))
         .map(Instance::instanceId)
         .toList();
   }
@@ -244,18 +234,17 @@ public final class ScalingGroupDriver implements PartDriver {
     return Multi.createFrom()
         .iterable(ids)
         .onItem()
-        .transformToUniAndConcatenate(
-            id ->
-                calls
-                    .autoScaling(
-                        account,
-                        AwsCalls.WRITE,
-                        "TerminateInstanceInAutoScalingGroup " + id,
-                        client ->
-                            client.terminateInstanceInAutoScalingGroup(
-                                r -> r.instanceId(id).shouldDecrementDesiredCapacity(false)))
-                    .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-                    .recoverWithNull())
+        .transformToUniAndConcatenate(id ->
+            calls
+                .autoScaling(
+                    account,
+                    AwsCalls.WRITE,
+                    "TerminateInstanceInAutoScalingGroup " + id,
+                    client ->
+                        client.terminateInstanceInAutoScalingGroup(
+                            r -> r.instanceId(id).shouldDecrementDesiredCapacity(false)))
+                .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
+                .recoverWithNull())
         .onItem()
         .ignoreAsUni();
   }
@@ -275,28 +264,19 @@ public final class ScalingGroupDriver implements PartDriver {
   @Override
   public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     return describe(account, parts.stream().map(PartWatchRequest::id).toList())
-        .flatMap(
-            groups ->
-                states
-                    .read(account, groups, findKnownMembers(parts))
-                    .map(
-                        found ->
-                            parts.stream()
-                                .map(
-                                    part ->
-                                        groups.stream()
-                                            .filter(
-                                                group ->
-                                                    group.autoScalingGroupName().equals(part.id()))
-                                            .findFirst()
-                                            .map(
-                                                group ->
-                                                    sighting(part, group, found.get(part.id())))
-                                            .orElseGet(
-                                                () ->
-                                                    Sighting.of(
-                                                        part.id(), Presence.UNKNOWN, Map.of())))
-                                .toList()));
+        .flatMap(groups ->
+            states
+                .read(account, groups, findKnownMembers(parts))
+                .map(found ->
+                    parts.stream()
+                        .map(part ->
+                            groups.stream()
+                                .filter(group -> group.autoScalingGroupName().equals(part.id()))
+                                .findFirst()
+                                .map(group -> sighting(part, group, found.get(part.id())))
+                                .orElseGet(
+                                    () -> Sighting.of(part.id(), Presence.UNKNOWN, Map.of())))
+                        .toList()));
   }
 
   private static List<PoolParams.Member> findKnownMembers(List<PartWatchRequest> parts) {
@@ -360,25 +340,23 @@ public final class ScalingGroupDriver implements PartDriver {
     return MixedInstancesPolicy.builder()
         .launchTemplate(
             launch -> launch.launchTemplateSpecification(template(attempt)).overrides(types))
-        .instancesDistribution(
-            shares ->
-                shares
-                    .onDemandAllocationStrategy(mixed.onDemandStrategy())
-                    .spotAllocationStrategy(mixed.spotStrategy())
-                    .onDemandBaseCapacity(mixed.onDemandBase())
-                    .onDemandPercentageAboveBaseCapacity(mixed.onDemandPercentage()))
+        .instancesDistribution(shares ->
+            shares
+                .onDemandAllocationStrategy(mixed.onDemandStrategy())
+                .spotAllocationStrategy(mixed.spotStrategy())
+                .onDemandBaseCapacity(mixed.onDemandBase())
+                .onDemandPercentageAboveBaseCapacity(mixed.onDemandPercentage()))
         .build();
   }
 
   /** Instances have their tags from the launch template. */
   private static List<Tag> tags(PoolParams.ScalingGroup group) {
     return group.tags().entrySet().stream()
-        .map(
-            tag ->
-                tagOf(group.name(), tag.getKey())
-                    .value(tag.getValue())
-                    .propagateAtLaunch(false)
-                    .build())
+        .map(tag ->
+            tagOf(group.name(), tag.getKey())
+                .value(tag.getValue())
+                .propagateAtLaunch(false)
+                .build())
         .toList();
   }
 

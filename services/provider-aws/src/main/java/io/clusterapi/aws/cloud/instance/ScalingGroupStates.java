@@ -51,21 +51,17 @@ public final class ScalingGroupStates {
                 instances(account, "instance-id", reads.instances()))
             .collect()
             .asMap(Instance::instanceId);
-    return details.flatMap(
-        instances ->
-            Multi.createFrom()
-                .iterable(groups)
-                .onItem()
-                .transformToUniAndConcatenate(
-                    group ->
-                        problem(account, group)
-                            .map(
-                                problem ->
-                                    Map.entry(
-                                        group.autoScalingGroupName(),
-                                        state(group, instances, kept, problem))))
-                .collect()
-                .asMap(Map.Entry::getKey, Map.Entry::getValue));
+    return details.flatMap(instances ->
+        Multi.createFrom()
+            .iterable(groups)
+            .onItem()
+            .transformToUniAndConcatenate(group ->
+                problem(account, group)
+                    .map(problem ->
+                        Map.entry(
+                            group.autoScalingGroupName(), state(group, instances, kept, problem))))
+            .collect()
+            .asMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   private static Map<String, PoolParams.Member> byId(List<PoolParams.Member> members) {
@@ -84,17 +80,15 @@ public final class ScalingGroupStates {
             AwsCalls.READ,
             "DescribeInstances of Auto Scaling groups",
             ec2 ->
-                ec2.describeInstances(
-                    r ->
-                        r.filters(AwsCalls.filter(filter, values.toArray(String[]::new)))
-                            .maxResults(PAGE)))
+                ec2.describeInstances(r ->
+                    r.filters(AwsCalls.filter(filter, values.toArray(String[]::new)))
+                        .maxResults(PAGE)))
         .onItem()
-        .transformToMulti(
-            answer ->
-                Multi.createFrom()
-                    .items(
-                        answer.reservations().stream()
-                            .flatMap(reservation -> reservation.instances().stream())));
+        .transformToMulti(answer ->
+            Multi.createFrom()
+                .items(
+                    answer.reservations().stream()
+                        .flatMap(reservation -> reservation.instances().stream())));
   }
 
   /**
@@ -112,20 +106,15 @@ public final class ScalingGroupStates {
             "DescribeScalingActivities of " + name,
             client ->
                 client.describeScalingActivities(r -> r.autoScalingGroupName(name).maxRecords(1)))
-        .map(
-            answer ->
-                answer.activities().stream()
-                    .filter(activity -> activity.statusCode() == ScalingActivityStatusCode.FAILED)
-                    .findFirst()
-                    .map(Activity::statusMessage)
-                    .map(
-                        message ->
-                            "Auto Scaling group %s has %d of %d instances: %s"
-                                .formatted(
-                                    name,
-                                    group.instances().size(),
-                                    group.desiredCapacity(),
-                                    message)))
+        .map(answer ->
+            answer.activities().stream()
+                .filter(activity -> activity.statusCode() == ScalingActivityStatusCode.FAILED)
+                .findFirst()
+                .map(Activity::statusMessage)
+                .map(message ->
+                    "Auto Scaling group %s has %d of %d instances: %s"
+                        .formatted(
+                            name, group.instances().size(), group.desiredCapacity(), message)))
         .onFailure(CloudException.class)
         .recoverWithItem(Optional.empty());
   }
@@ -138,14 +127,13 @@ public final class ScalingGroupStates {
       Optional<String> problem) {
     List<PoolParams.Member> members =
         group.instances().stream()
-            .map(
-                member ->
-                    instances.containsKey(member.instanceId())
-                        ? member(
-                            instances.get(member.instanceId()),
-                            member.availabilityZone(),
-                            isTerminating(member))
-                        : kept.get(member.instanceId()))
+            .map(member ->
+                instances.containsKey(member.instanceId())
+                    ? member(
+                        instances.get(member.instanceId()),
+                        member.availabilityZone(),
+                        isTerminating(member))
+                    : kept.get(member.instanceId()))
             .filter(Objects::nonNull)
             .sorted(Comparator.comparing(PoolParams.Member::id))
             .toList();

@@ -42,20 +42,19 @@ public final class SubnetSearchDriver extends LookedUpDriver {
             ec2 ->
                 ec2.describeSubnets(
                     r -> r.filters(InstanceSearch.filters(search.vpc(), search.filters()))))
-        .map(
-            answer -> {
-              List<String> found =
-                  answer.subnets().stream()
-                      .filter(subnet -> !isForPods(subnet))
-                      .map(Subnet::subnetId)
-                      .sorted()
-                      .toList();
-              if (found.isEmpty()) {
-                throw InstanceSearch.nothing(
-                    "spec.subnets[]", search.filters(), search.vpc(), "correct the filters");
-              }
-              return Optional.of(String.join(",", found));
-            });
+        .map(answer -> {
+          List<String> found =
+              answer.subnets().stream()
+                  .filter(subnet -> !isForPods(subnet))
+                  .map(Subnet::subnetId)
+                  .sorted()
+                  .toList();
+          if (found.isEmpty()) {
+            throw InstanceSearch.nothing(
+                "spec.subnets[]", search.filters(), search.vpc(), "correct the filters");
+          }
+          return Optional.of(String.join(",", found));
+        });
   }
 
   static boolean isForPods(Subnet subnet) {

@@ -52,12 +52,11 @@ public final class EgressGatewayDriver extends Ec2Driver {
             AwsCalls.CREATE_WITH_TOKEN,
             "CreateEgressOnlyInternetGateway",
             ec2 ->
-                ec2.createEgressOnlyInternetGateway(
-                    r ->
-                        r.vpcId(attempt.input(PartKinds.KEY_VPC))
-                            .clientToken(attempt.token())
-                            .tagSpecifications(
-                                AwsCalls.tags(ResourceType.EGRESS_ONLY_INTERNET_GATEWAY, tags))))
+                ec2.createEgressOnlyInternetGateway(r ->
+                    r.vpcId(attempt.input(PartKinds.KEY_VPC))
+                        .clientToken(attempt.token())
+                        .tagSpecifications(
+                            AwsCalls.tags(ResourceType.EGRESS_ONLY_INTERNET_GATEWAY, tags))))
         .map(answer -> answer.egressOnlyInternetGateway().egressOnlyInternetGatewayId());
   }
 

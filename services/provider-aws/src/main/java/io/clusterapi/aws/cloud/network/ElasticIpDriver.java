@@ -61,16 +61,13 @@ public final class ElasticIpDriver extends Ec2Driver {
             AwsCalls.CREATE,
             "AllocateAddress",
             ec2 ->
-                ec2.allocateAddress(
-                    r ->
-                        r.domain(DomainType.VPC)
-                            .tagSpecifications(
-                                AwsCalls.tags(ResourceType.ELASTIC_IP, address.tags()))))
-        .map(
-            answer -> {
-              made.put(answer.allocationId(), answer.publicIp());
-              return answer.allocationId();
-            });
+                ec2.allocateAddress(r ->
+                    r.domain(DomainType.VPC)
+                        .tagSpecifications(AwsCalls.tags(ResourceType.ELASTIC_IP, address.tags()))))
+        .map(answer -> {
+          made.put(answer.allocationId(), answer.publicIp());
+          return answer.allocationId();
+        });
   }
 
   @Override
@@ -85,19 +82,16 @@ public final class ElasticIpDriver extends Ec2Driver {
             AwsCalls.READ,
             "DescribeAddresses " + id,
             ec2 -> ec2.describeAddresses(r -> r.filters(AwsCalls.filter("allocation-id", id))))
-        .map(
-            answer -> {
-              if (answer.addresses().isEmpty()) {
-                throw AwsFailures.exception(
-                    Category.NOT_FOUND, "The address " + id + " was not found in AWS");
-              }
-              String ip = answer.addresses().getFirst().publicIp();
-              return PartOutcome.ready(id, Map.of("publicIp", ip));
-            })
-        .call(
-            () ->
-                Retagging.ec2(
-                    calls, attempt, id, attempt.parameters(Params.ElasticIp.class).tags()));
+        .map(answer -> {
+          if (answer.addresses().isEmpty()) {
+            throw AwsFailures.exception(
+                Category.NOT_FOUND, "The address " + id + " was not found in AWS");
+          }
+          String ip = answer.addresses().getFirst().publicIp();
+          return PartOutcome.ready(id, Map.of("publicIp", ip));
+        })
+        .call(() ->
+            Retagging.ec2(calls, attempt, id, attempt.parameters(Params.ElasticIp.class).tags()));
   }
 
   @Override

@@ -53,32 +53,26 @@ final class ExistingVpc {
     Params.ExistingVpc wanted = attempt.parameters(Params.ExistingVpc.class);
     boolean ipv6 = wanted.ipv6() != null;
     return vpc(attempt, id)
-        .flatMap(
-            vpc ->
-                subnets(attempt, id, wanted.subnets(), vpc.map(Vpc::tags).orElse(List.of()))
-                    .flatMap(
-                        subnets ->
-                            PublicSubnets.of(calls, attempt.account(), id)
-                                .map(
-                                    open -> {
-                                      Map<String, String> attributes = new HashMap<>();
-                                      attributes.put("cidr", vpc.map(Vpc::cidrBlock).orElse(""));
-                                      if (ipv6) {
-                                        attributes.put(
-                                            Ipv6.RANGE,
-                                            vpc.flatMap(VpcDriver::ipv6Range)
-                                                .orElseThrow(() -> lacksRange(id)));
-                                      }
-                                      attributes.put("subnets", text(subnets, open, ipv6));
-                                      return attributes;
-                                    }))
-                    .call(
-                        attributes ->
-                            domain(attempt, vpc.map(Vpc::dhcpOptionsId).orElse(NO_OPTIONS))
-                                .invoke(
-                                    found ->
-                                        found.ifPresent(
-                                            name -> attributes.put(ExistingNetwork.DOMAIN, name)))))
+        .flatMap(vpc ->
+            subnets(attempt, id, wanted.subnets(), vpc.map(Vpc::tags).orElse(List.of()))
+                .flatMap(subnets ->
+                    PublicSubnets.of(calls, attempt.account(), id)
+                        .map(open -> {
+                          Map<String, String> attributes = new HashMap<>();
+                          attributes.put("cidr", vpc.map(Vpc::cidrBlock).orElse(""));
+                          if (ipv6) {
+                            attributes.put(
+                                Ipv6.RANGE,
+                                vpc.flatMap(VpcDriver::ipv6Range)
+                                    .orElseThrow(() -> lacksRange(id)));
+                          }
+                          attributes.put("subnets", text(subnets, open, ipv6));
+                          return attributes;
+                        }))
+                .call(attributes ->
+                    domain(attempt, vpc.map(Vpc::dhcpOptionsId).orElse(NO_OPTIONS))
+                        .invoke(found ->
+                            found.ifPresent(name -> attributes.put(ExistingNetwork.DOMAIN, name)))))
         .map(attributes -> PartOutcome.ready(id, attributes));
   }
 
@@ -95,27 +89,24 @@ final class ExistingVpc {
             ec2 ->
                 ec2.describeDhcpOptions(
                     r -> r.filters(AwsCalls.filter("dhcp-options-id", options))))
-        .map(
-            answer ->
-                answer.dhcpOptions().stream()
-                    .flatMap(set -> set.dhcpConfigurations().stream())
-                    .filter(option -> option.key().equals("domain-name"))
-                    .flatMap(option -> option.values().stream())
-                    .map(names -> names.value().strip().replaceFirst("[ ,].*", ""))
-                    .findFirst())
-        .onFailure(
-            failure ->
-                Stream.of(Category.NOT_FOUND, Category.INVALID)
-                    .anyMatch(lasting -> CloudException.is(failure, lasting)))
+        .map(answer ->
+            answer.dhcpOptions().stream()
+                .flatMap(set -> set.dhcpConfigurations().stream())
+                .filter(option -> option.key().equals("domain-name"))
+                .flatMap(option -> option.values().stream())
+                .map(names -> names.value().strip().replaceFirst("[ ,].*", ""))
+                .findFirst())
+        .onFailure(failure ->
+            Stream.of(Category.NOT_FOUND, Category.INVALID)
+                .anyMatch(lasting -> CloudException.is(failure, lasting)))
         .recoverWithItem(Optional.empty());
   }
 
   private static String bothRanges(Subnet subnet) {
     return subnet.ipv6CidrBlockAssociationSet().stream()
-        .filter(
-            range ->
-                range.ipv6CidrBlockState().stateAsString().equals("associated")
-                    && subnet.cidrBlock() != null)
+        .filter(range ->
+            range.ipv6CidrBlockState().stateAsString().equals("associated")
+                && subnet.cidrBlock() != null)
         .map(range -> subnet.cidrBlock() + " " + range.ipv6CidrBlock())
         .findFirst()
         .orElseThrow(() -> lacksRange(subnet.subnetId()));
@@ -139,43 +130,41 @@ final class ExistingVpc {
             AwsCalls.READ,
             "DescribeSubnets of " + vpc,
             ec2 -> ec2.describeSubnets(r -> r.filters(AwsCalls.filter("vpc-id", vpc))))
-        .map(
-            answer -> {
-              VpcGuests.refuseNamesake(attempt, vpc, vpcTags, answer.subnets());
-              List<Subnet> found =
-                  answer.subnets().stream()
-                      .filter(subnet -> wanted.contains(subnet.subnetId()))
-                      .sorted(Comparator.comparing(Subnet::subnetId))
-                      .toList();
-              List<String> missing = new ArrayList<>(wanted);
-              found.forEach(subnet -> missing.remove(subnet.subnetId()));
-              if (!missing.isEmpty()) {
-                throw CloudException.of(
-                    Category.NOT_YET,
-                    Diagnosis.at(
-                            "spec.network.subnets",
-                            "expected the subnets %s in VPC %s, found only %s"
-                                .formatted(
-                                    missing,
-                                    vpc,
-                                    answer.subnets().stream().map(Subnet::subnetId).toList()))
-                        .fix("correct the list of subnets"));
-              }
-              return found;
-            });
+        .map(answer -> {
+          VpcGuests.refuseNamesake(attempt, vpc, vpcTags, answer.subnets());
+          List<Subnet> found =
+              answer.subnets().stream()
+                  .filter(subnet -> wanted.contains(subnet.subnetId()))
+                  .sorted(Comparator.comparing(Subnet::subnetId))
+                  .toList();
+          List<String> missing = new ArrayList<>(wanted);
+          found.forEach(subnet -> missing.remove(subnet.subnetId()));
+          if (!missing.isEmpty()) {
+            throw CloudException.of(
+                Category.NOT_YET,
+                Diagnosis.at(
+                        "spec.network.subnets",
+                        "expected the subnets %s in VPC %s, found only %s"
+                            .formatted(
+                                missing,
+                                vpc,
+                                answer.subnets().stream().map(Subnet::subnetId).toList()))
+                    .fix("correct the list of subnets"));
+          }
+          return found;
+        });
   }
 
   private static String text(List<Subnet> subnets, PublicSubnets open, boolean ipv6) {
     return String.join(
         ",",
         subnets.stream()
-            .map(
-                subnet ->
-                    ExistingNetwork.describe(
-                        subnet.subnetId(),
-                        subnet.availabilityZone(),
-                        open.contains(subnet),
-                        ipv6 ? bothRanges(subnet) : subnet.cidrBlock()))
+            .map(subnet ->
+                ExistingNetwork.describe(
+                    subnet.subnetId(),
+                    subnet.availabilityZone(),
+                    open.contains(subnet),
+                    ipv6 ? bothRanges(subnet) : subnet.cidrBlock()))
             .toList());
   }
 }

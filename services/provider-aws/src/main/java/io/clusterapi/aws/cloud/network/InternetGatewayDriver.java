@@ -39,11 +39,8 @@ public final class InternetGatewayDriver extends Ec2Driver {
             AwsCalls.READ,
             "DescribeInternetGateways for " + attempt.key(),
             ec2 -> ec2.describeInternetGateways(r -> r.filters(AwsCalls.mine(attempt))))
-        .map(
-            answer ->
-                answer.internetGateways().stream()
-                    .map(InternetGateway::internetGatewayId)
-                    .findFirst());
+        .map(answer ->
+            answer.internetGateways().stream().map(InternetGateway::internetGatewayId).findFirst());
   }
 
   @Override
@@ -56,10 +53,9 @@ public final class InternetGatewayDriver extends Ec2Driver {
             AwsCalls.CREATE,
             "CreateInternetGateway",
             ec2 ->
-                ec2.createInternetGateway(
-                    r ->
-                        r.tagSpecifications(
-                            AwsCalls.tags(ResourceType.INTERNET_GATEWAY, gateway.tags()))))
+                ec2.createInternetGateway(r ->
+                    r.tagSpecifications(
+                        AwsCalls.tags(ResourceType.INTERNET_GATEWAY, gateway.tags()))))
         .map(answer -> answer.internetGateway().internetGatewayId());
   }
 
@@ -72,10 +68,9 @@ public final class InternetGatewayDriver extends Ec2Driver {
                 AwsCalls.WRITE,
                 "AttachInternetGateway %s to %s".formatted(id, vpc),
                 ec2 -> ec2.attachInternetGateway(r -> r.internetGatewayId(id).vpcId(vpc))))
-        .flatMap(
-            _ ->
-                Retagging.ec2(
-                    calls, attempt, id, attempt.parameters(Params.InternetGateway.class).tags()))
+        .flatMap(_ ->
+            Retagging.ec2(
+                calls, attempt, id, attempt.parameters(Params.InternetGateway.class).tags()))
         .map(_ -> PartOutcome.ready(id, Map.of()));
   }
 
@@ -91,13 +86,12 @@ public final class InternetGatewayDriver extends Ec2Driver {
                     ec2 -> ec2.detachInternetGateway(r -> r.internetGatewayId(id).vpcId(vpc)))
                 .onFailure(InternetGatewayDriver::notAttached)
                 .recoverWithNull())
-        .flatMap(
-            _ ->
-                calls.ec2(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "DeleteInternetGateway " + id,
-                    ec2 -> ec2.deleteInternetGateway(r -> r.internetGatewayId(id))))
+        .flatMap(_ ->
+            calls.ec2(
+                attempt.account(),
+                AwsCalls.WRITE,
+                "DeleteInternetGateway " + id,
+                ec2 -> ec2.deleteInternetGateway(r -> r.internetGatewayId(id))))
         .map(_ -> PartOutcome.gone());
   }
 
@@ -122,12 +116,11 @@ public final class InternetGatewayDriver extends Ec2Driver {
             ec2 ->
                 ec2.describeInternetGateways(
                     r -> r.filters(AwsCalls.filter("internet-gateway-id", array(ids)))))
-        .map(
-            answer ->
-                ready(
-                    answer.internetGateways().stream()
-                        .map(InternetGateway::internetGatewayId)
-                        .toList()));
+        .map(answer ->
+            ready(
+                answer.internetGateways().stream()
+                    .map(InternetGateway::internetGatewayId)
+                    .toList()));
   }
 
   @Override

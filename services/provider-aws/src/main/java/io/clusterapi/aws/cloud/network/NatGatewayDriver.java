@@ -58,12 +58,11 @@ public final class NatGatewayDriver extends Ec2Driver {
             AwsCalls.CREATE_WITH_TOKEN,
             "CreateNatGateway in " + nat.subnet(),
             ec2 ->
-                ec2.createNatGateway(
-                    r ->
-                        r.subnetId(attempt.input(nat.subnet()))
-                            .allocationId(attempt.input(nat.address()))
-                            .clientToken(attempt.token())
-                            .tagSpecifications(AwsCalls.tags(ResourceType.NATGATEWAY, nat.tags()))))
+                ec2.createNatGateway(r ->
+                    r.subnetId(attempt.input(nat.subnet()))
+                        .allocationId(attempt.input(nat.address()))
+                        .clientToken(attempt.token())
+                        .tagSpecifications(AwsCalls.tags(ResourceType.NATGATEWAY, nat.tags()))))
         .map(answer -> answer.natGateway().natGatewayId());
   }
 
@@ -103,12 +102,11 @@ public final class NatGatewayDriver extends Ec2Driver {
             ec2 ->
                 ec2.describeNatGateways(
                     r -> r.filter(AwsCalls.filter("nat-gateway-id", array(ids)))))
-        .map(
-            answer -> {
-              Map<String, Sighting> found = new HashMap<>();
-              answer.natGateways().forEach(nat -> found.put(nat.natGatewayId(), sighting(nat)));
-              return found;
-            });
+        .map(answer -> {
+          Map<String, Sighting> found = new HashMap<>();
+          answer.natGateways().forEach(nat -> found.put(nat.natGatewayId(), sighting(nat)));
+          return found;
+        });
   }
 
   private static Sighting sighting(NatGateway nat) {

@@ -64,9 +64,8 @@ final class NetworkBlockers {
     Predicate<NetworkResource> blocks =
         uses.and(one -> !attempt.owner().mark().equals(one.tags().get(AwsTags.OWNER_UID)));
     return list(blocks, types)
-        .flatMap(
-            found ->
-                found.isEmpty() ? interfaces(blocks, filter, id) : Uni.createFrom().item(found));
+        .flatMap(found ->
+            found.isEmpty() ? interfaces(blocks, filter, id) : Uni.createFrom().item(found));
   }
 
   private Uni<List<Blocker>> interfaces(
@@ -126,12 +125,11 @@ final class NetworkBlockers {
         one.hasTagOf(attempt)
             && (one.isBalancer() || one.type() == Type.SECURITY_GROUP)
             && ServiceCleanup.findTasks(attempt.request().parameters())
-                .filter(
-                    tasks ->
-                        !tasks.contains(
-                            one.isBalancer()
-                                ? CleanupAnnotations.LOAD_BALANCER
-                                : CleanupAnnotations.SECURITY_GROUP))
+                .filter(tasks ->
+                    !tasks.contains(
+                        one.isBalancer()
+                            ? CleanupAnnotations.LOAD_BALANCER
+                            : CleanupAnnotations.SECURITY_GROUP))
                 .isPresent();
     return kept
         ? ("the annotation %s or %s prevents the provider from deleting this resource; remove the"

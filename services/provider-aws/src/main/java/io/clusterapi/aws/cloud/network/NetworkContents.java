@@ -62,19 +62,16 @@ final class NetworkContents {
             AwsCalls.READ,
             "DescribeLoadBalancers in " + vpc,
             elb -> elb.describeLoadBalancers())
-        .map(
-            answer ->
-                answer.loadBalancerDescriptions().stream()
-                    .filter(one -> vpc.equals(one.vpcId()))
-                    .map(
-                        one ->
-                            resource(
-                                Type.CLASSIC_BALANCER,
-                                one.loadBalancerName(),
-                                List.of(),
-                                Stream.concat(
-                                    one.subnets().stream(), one.securityGroups().stream())))
-                    .toList());
+        .map(answer ->
+            answer.loadBalancerDescriptions().stream()
+                .filter(one -> vpc.equals(one.vpcId()))
+                .map(one ->
+                    resource(
+                        Type.CLASSIC_BALANCER,
+                        one.loadBalancerName(),
+                        List.of(),
+                        Stream.concat(one.subnets().stream(), one.securityGroups().stream())))
+                .toList());
   }
 
   private Uni<List<NetworkResource>> balancers() {
@@ -84,21 +81,18 @@ final class NetworkContents {
             AwsCalls.READ,
             "DescribeLoadBalancers in " + vpc,
             elb -> elb.describeLoadBalancers())
-        .map(
-            answer ->
-                answer.loadBalancers().stream()
-                    .filter(one -> vpc.equals(one.vpcId()))
-                    .map(
-                        one ->
-                            resource(
-                                Type.BALANCER,
-                                one.loadBalancerArn(),
-                                List.of(),
-                                Stream.concat(
-                                    one.availabilityZones().stream()
-                                        .map(AvailabilityZone::subnetId),
-                                    one.securityGroups().stream())))
-                    .toList());
+        .map(answer ->
+            answer.loadBalancers().stream()
+                .filter(one -> vpc.equals(one.vpcId()))
+                .map(one ->
+                    resource(
+                        Type.BALANCER,
+                        one.loadBalancerArn(),
+                        List.of(),
+                        Stream.concat(
+                            one.availabilityZones().stream().map(AvailabilityZone::subnetId),
+                            one.securityGroups().stream())))
+                .toList());
   }
 
   private Uni<List<NetworkResource>> targetGroups() {
@@ -108,18 +102,16 @@ final class NetworkContents {
             AwsCalls.READ,
             "DescribeTargetGroups in " + vpc,
             elb -> elb.describeTargetGroups())
-        .map(
-            answer ->
-                answer.targetGroups().stream()
-                    .filter(one -> vpc.equals(one.vpcId()))
-                    .map(
-                        one ->
-                            resource(
-                                Type.TARGET_GROUP,
-                                one.targetGroupArn(),
-                                List.of(),
-                                one.loadBalancerArns().stream()))
-                    .toList());
+        .map(answer ->
+            answer.targetGroups().stream()
+                .filter(one -> vpc.equals(one.vpcId()))
+                .map(one ->
+                    resource(
+                        Type.TARGET_GROUP,
+                        one.targetGroupArn(),
+                        List.of(),
+                        one.loadBalancerArns().stream()))
+                .toList());
   }
 
   private Uni<List<NetworkResource>> instances() {
@@ -129,28 +121,21 @@ final class NetworkContents {
             AwsCalls.READ,
             "DescribeInstances in " + vpc,
             ec2 ->
-                ec2.describeInstances(
-                    r ->
-                        r.filters(
-                            AwsCalls.filter("vpc-id", vpc),
-                            AwsCalls.filter(
-                                "instance-state-name",
-                                "pending",
-                                "running",
-                                "stopping",
-                                "stopped"))))
-        .map(
-            answer ->
-                answer.reservations().stream()
-                    .flatMap(reservation -> reservation.instances().stream())
-                    .map(
-                        one ->
-                            resource(
-                                Type.INSTANCE,
-                                one.instanceId(),
-                                one.tags(),
-                                links(one.subnetId(), one.securityGroups())))
-                    .toList());
+                ec2.describeInstances(r ->
+                    r.filters(
+                        AwsCalls.filter("vpc-id", vpc),
+                        AwsCalls.filter(
+                            "instance-state-name", "pending", "running", "stopping", "stopped"))))
+        .map(answer ->
+            answer.reservations().stream()
+                .flatMap(reservation -> reservation.instances().stream())
+                .map(one ->
+                    resource(
+                        Type.INSTANCE,
+                        one.instanceId(),
+                        one.tags(),
+                        links(one.subnetId(), one.securityGroups())))
+                .toList());
   }
 
   /** Needs a permission of the feature {@code deletion-preview}. */
@@ -161,18 +146,16 @@ final class NetworkContents {
             AwsCalls.READ,
             "DescribeNetworkInterfaces of " + vpc,
             ec2 -> ec2.describeNetworkInterfaces(r -> r.filters(AwsCalls.filter("vpc-id", vpc))))
-        .map(
-            answer ->
-                answer.networkInterfaces().stream()
-                    .map(
-                        one ->
-                            new NetworkResource(
-                                Type.INTERFACE,
-                                one.networkInterfaceId(),
-                                asMap(one.tagSet()),
-                                links(one.subnetId(), one.groups()).toList(),
-                                Objects.requireNonNullElse(one.description(), "")))
-                    .toList());
+        .map(answer ->
+            answer.networkInterfaces().stream()
+                .map(one ->
+                    new NetworkResource(
+                        Type.INTERFACE,
+                        one.networkInterfaceId(),
+                        asMap(one.tagSet()),
+                        links(one.subnetId(), one.groups()).toList(),
+                        Objects.requireNonNullElse(one.description(), "")))
+                .toList());
   }
 
   /** Without the default group, which goes with its VPC. The description is the group's name. */
@@ -183,25 +166,22 @@ final class NetworkContents {
             AwsCalls.READ,
             "DescribeSecurityGroups of " + vpc,
             ec2 -> ec2.describeSecurityGroups(r -> r.filters(AwsCalls.filter("vpc-id", vpc))))
-        .map(
-            answer ->
-                answer.securityGroups().stream()
-                    .filter(one -> !one.groupName().equals("default"))
-                    .map(
-                        one ->
-                            new NetworkResource(
-                                Type.SECURITY_GROUP,
-                                one.groupId(),
-                                asMap(one.tags()),
-                                Stream.concat(
-                                        one.ipPermissions().stream(),
-                                        one.ipPermissionsEgress().stream())
-                                    .flatMap(rule -> rule.userIdGroupPairs().stream())
-                                    .map(UserIdGroupPair::groupId)
-                                    .filter(other -> !one.groupId().equals(other))
-                                    .toList(),
-                                one.groupName()))
-                    .toList());
+        .map(answer ->
+            answer.securityGroups().stream()
+                .filter(one -> !one.groupName().equals("default"))
+                .map(one ->
+                    new NetworkResource(
+                        Type.SECURITY_GROUP,
+                        one.groupId(),
+                        asMap(one.tags()),
+                        Stream.concat(
+                                one.ipPermissions().stream(), one.ipPermissionsEgress().stream())
+                            .flatMap(rule -> rule.userIdGroupPairs().stream())
+                            .map(UserIdGroupPair::groupId)
+                            .filter(other -> !one.groupId().equals(other))
+                            .toList(),
+                        one.groupName()))
+                .toList());
   }
 
   private Uni<List<NetworkResource>> subnets() {
@@ -211,11 +191,10 @@ final class NetworkContents {
             AwsCalls.READ,
             "DescribeSubnets of " + vpc,
             ec2 -> ec2.describeSubnets(r -> r.filters(AwsCalls.filter("vpc-id", vpc))))
-        .map(
-            answer ->
-                answer.subnets().stream()
-                    .map(one -> resource(Type.SUBNET, one.subnetId(), one.tags(), Stream.empty()))
-                    .toList());
+        .map(answer ->
+            answer.subnets().stream()
+                .map(one -> resource(Type.SUBNET, one.subnetId(), one.tags(), Stream.empty()))
+                .toList());
   }
 
   private Uni<Map<String, Map<String, String>>> classicTags(List<String> names) {
@@ -225,13 +204,12 @@ final class NetworkContents {
             AwsCalls.READ,
             "DescribeTags of load balancers",
             elb -> elb.describeTags(r -> r.loadBalancerNames(names)))
-        .map(
-            answer ->
-                answer.tagDescriptions().stream()
-                    .collect(
-                        Collectors.toMap(
-                            one -> one.loadBalancerName(),
-                            one -> asMap(one.tags(), tag -> tag.key(), tag -> tag.value()))));
+        .map(answer ->
+            answer.tagDescriptions().stream()
+                .collect(
+                    Collectors.toMap(
+                        one -> one.loadBalancerName(),
+                        one -> asMap(one.tags(), tag -> tag.key(), tag -> tag.value()))));
   }
 
   private Uni<Map<String, Map<String, String>>> tags(List<String> arns) {
@@ -241,13 +219,12 @@ final class NetworkContents {
             AwsCalls.READ,
             "DescribeTags of load balancers",
             elb -> elb.describeTags(r -> r.resourceArns(arns)))
-        .map(
-            answer ->
-                answer.tagDescriptions().stream()
-                    .collect(
-                        Collectors.toMap(
-                            one -> one.resourceArn(),
-                            one -> asMap(one.tags(), tag -> tag.key(), tag -> tag.value()))));
+        .map(answer ->
+            answer.tagDescriptions().stream()
+                .collect(
+                    Collectors.toMap(
+                        one -> one.resourceArn(),
+                        one -> asMap(one.tags(), tag -> tag.key(), tag -> tag.value()))));
   }
 
   private static Uni<List<NetworkResource>> tagged(
@@ -263,18 +240,16 @@ final class NetworkContents {
         .transformToUniAndConcatenate(read::apply)
         .collect()
         .in(HashMap<String, Map<String, String>>::new, HashMap::putAll)
-        .map(
-            tags ->
-                all.stream()
-                    .map(
-                        one ->
-                            new NetworkResource(
-                                one.type(),
-                                one.id(),
-                                tags.getOrDefault(one.id(), Map.of()),
-                                one.links(),
-                                ""))
-                    .toList());
+        .map(tags ->
+            all.stream()
+                .map(one ->
+                    new NetworkResource(
+                        one.type(),
+                        one.id(),
+                        tags.getOrDefault(one.id(), Map.of()),
+                        one.links(),
+                        ""))
+                .toList());
   }
 
   private static NetworkResource resource(

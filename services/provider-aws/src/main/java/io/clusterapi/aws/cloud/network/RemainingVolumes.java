@@ -25,22 +25,18 @@ final class RemainingVolumes {
             AwsCalls.READ,
             "DescribeVolumes of " + attempt.owner().cluster(),
             ec2 ->
-                ec2.describeVolumes(
-                    r ->
-                        r.filters(
-                            AwsCalls.filter(
-                                "tag:" + NetworkResource.clusterTag(attempt), "owned"))))
-        .map(
-            answer ->
-                found.withRemaining(
-                    answer.volumes().stream()
-                        .filter(
-                            one ->
-                                one.attachments().stream()
-                                    .map(VolumeAttachment::deleteOnTermination)
-                                    .noneMatch(Boolean.TRUE::equals))
-                        .map(RemainingVolumes::describe)
-                        .toList()))
+                ec2.describeVolumes(r ->
+                    r.filters(
+                        AwsCalls.filter("tag:" + NetworkResource.clusterTag(attempt), "owned"))))
+        .map(answer ->
+            found.withRemaining(
+                answer.volumes().stream()
+                    .filter(one ->
+                        one.attachments().stream()
+                            .map(VolumeAttachment::deleteOnTermination)
+                            .noneMatch(Boolean.TRUE::equals))
+                    .map(RemainingVolumes::describe)
+                    .toList()))
         .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
         .recoverWithItem(
             found.withGap(

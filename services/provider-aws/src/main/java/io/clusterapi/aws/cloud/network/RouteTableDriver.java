@@ -76,12 +76,10 @@ public final class RouteTableDriver extends Ec2Driver {
             AwsCalls.CREATE_WITH_TOKEN,
             "CreateRouteTable for " + table.subnet(),
             ec2 ->
-                ec2.createRouteTable(
-                    r ->
-                        r.vpcId(attempt.input(PartKinds.KEY_VPC))
-                            .clientToken(attempt.token())
-                            .tagSpecifications(
-                                AwsCalls.tags(ResourceType.ROUTE_TABLE, table.tags()))))
+                ec2.createRouteTable(r ->
+                    r.vpcId(attempt.input(PartKinds.KEY_VPC))
+                        .clientToken(attempt.token())
+                        .tagSpecifications(AwsCalls.tags(ResourceType.ROUTE_TABLE, table.tags()))))
         .map(answer -> answer.routeTable().routeTableId());
   }
 
@@ -91,17 +89,15 @@ public final class RouteTableDriver extends Ec2Driver {
 
     String subnet = attempt.input(table.subnet());
     return known(attempt, id)
-        .flatMap(
-            found ->
-                Multi.createFrom()
-                    .iterable(routes(table).entrySet())
-                    .onItem()
-                    .transformToUniAndConcatenate(
-                        route ->
-                            route(attempt, found, route.getKey(), attempt.input(route.getValue())))
-                    .onItem()
-                    .ignoreAsUni()
-                    .flatMap(_ -> associate(attempt, id, subnet, found)))
+        .flatMap(found ->
+            Multi.createFrom()
+                .iterable(routes(table).entrySet())
+                .onItem()
+                .transformToUniAndConcatenate(
+                    route -> route(attempt, found, route.getKey(), attempt.input(route.getValue())))
+                .onItem()
+                .ignoreAsUni()
+                .flatMap(_ -> associate(attempt, id, subnet, found)))
         .flatMap(_ -> Retagging.ec2(calls, attempt, id, table.tags()))
         .map(_ -> PartOutcome.ready(id, Map.of("subnet", subnet)));
   }
@@ -125,15 +121,12 @@ public final class RouteTableDriver extends Ec2Driver {
             AwsCalls.READ,
             "DescribeRouteTables " + id,
             ec2 -> ec2.describeRouteTables(r -> r.filters(AwsCalls.filter("route-table-id", id))))
-        .map(
-            answer ->
-                answer.routeTables().stream()
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                Category.NOT_FOUND,
-                                "Route table " + id + " was not found in AWS")));
+        .map(answer ->
+            answer.routeTables().stream()
+                .findFirst()
+                .orElseThrow(() ->
+                    AwsFailures.exception(
+                        Category.NOT_FOUND, "Route table " + id + " was not found in AWS")));
   }
 
   /** The keys of the targets' parts, by destination. */
@@ -165,14 +158,13 @@ public final class RouteTableDriver extends Ec2Driver {
             AwsCalls.WRITE,
             "ReplaceRoute of " + id,
             ec2 ->
-                ec2.replaceRoute(
-                    r ->
-                        r.routeTableId(id)
-                            .destinationCidrBlock(ipv6 ? null : destination)
-                            .destinationIpv6CidrBlock(ipv6 ? destination : null)
-                            .natGatewayId(ifKind("nat-", via))
-                            .gatewayId(ifKind("igw-", via))
-                            .egressOnlyInternetGatewayId(ifKind("eigw-", via))))
+                ec2.replaceRoute(r ->
+                    r.routeTableId(id)
+                        .destinationCidrBlock(ipv6 ? null : destination)
+                        .destinationIpv6CidrBlock(ipv6 ? destination : null)
+                        .natGatewayId(ifKind("nat-", via))
+                        .gatewayId(ifKind("igw-", via))
+                        .egressOnlyInternetGatewayId(ifKind("eigw-", via))))
         .replaceWithVoid();
   }
 
@@ -184,14 +176,13 @@ public final class RouteTableDriver extends Ec2Driver {
             AwsCalls.WRITE,
             "CreateRoute of " + id,
             ec2 ->
-                ec2.createRoute(
-                    r ->
-                        r.routeTableId(id)
-                            .destinationCidrBlock(ipv6 ? null : destination)
-                            .destinationIpv6CidrBlock(ipv6 ? destination : null)
-                            .natGatewayId(ifKind("nat-", via))
-                            .gatewayId(ifKind("igw-", via))
-                            .egressOnlyInternetGatewayId(ifKind("eigw-", via))))
+                ec2.createRoute(r ->
+                    r.routeTableId(id)
+                        .destinationCidrBlock(ipv6 ? null : destination)
+                        .destinationIpv6CidrBlock(ipv6 ? destination : null)
+                        .natGatewayId(ifKind("nat-", via))
+                        .gatewayId(ifKind("igw-", via))
+                        .egressOnlyInternetGatewayId(ifKind("eigw-", via))))
         .replaceWithVoid();
   }
 
@@ -222,33 +213,27 @@ public final class RouteTableDriver extends Ec2Driver {
   private Uni<PartOutcome> remove(PartTry attempt, String id) {
     // A describe call may miss an existing table: only its deletion proves that it is gone.
     return LimitedCalls.absentIfUnknown(read(attempt.account(), id))
-        .flatMap(
-            found ->
-                Multi.createFrom()
-                    .iterable(
-                        found == null ? List.<RouteTableAssociation>of() : found.associations())
-                    .filter(association -> !Boolean.TRUE.equals(association.main()))
-                    .map(RouteTableAssociation::routeTableAssociationId)
-                    .onItem()
-                    .transformToUniAndConcatenate(
-                        association ->
-                            LimitedCalls.unlessGone(
-                                calls.ec2(
-                                    attempt.account(),
-                                    AwsCalls.WRITE,
-                                    "DisassociateRouteTable " + id,
-                                    ec2 ->
-                                        ec2.disassociateRouteTable(
-                                            r -> r.associationId(association)))))
-                    .onItem()
-                    .ignoreAsUni())
-        .flatMap(
-            _ ->
-                calls.ec2(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "DeleteRouteTable " + id,
-                    ec2 -> ec2.deleteRouteTable(r -> r.routeTableId(id))))
+        .flatMap(found ->
+            Multi.createFrom()
+                .iterable(found == null ? List.<RouteTableAssociation>of() : found.associations())
+                .filter(association -> !Boolean.TRUE.equals(association.main()))
+                .map(RouteTableAssociation::routeTableAssociationId)
+                .onItem()
+                .transformToUniAndConcatenate(association ->
+                    LimitedCalls.unlessGone(
+                        calls.ec2(
+                            attempt.account(),
+                            AwsCalls.WRITE,
+                            "DisassociateRouteTable " + id,
+                            ec2 -> ec2.disassociateRouteTable(r -> r.associationId(association)))))
+                .onItem()
+                .ignoreAsUni())
+        .flatMap(_ ->
+            calls.ec2(
+                attempt.account(),
+                AwsCalls.WRITE,
+                "DeleteRouteTable " + id,
+                ec2 -> ec2.deleteRouteTable(r -> r.routeTableId(id))))
         .map(_ -> PartOutcome.gone());
   }
 
@@ -262,35 +247,32 @@ public final class RouteTableDriver extends Ec2Driver {
             ec2 ->
                 ec2.describeRouteTables(
                     r -> r.filters(AwsCalls.filter("route-table-id", array(ids)))))
-        .map(
-            answer -> {
-              Map<String, Sighting> found = new HashMap<>();
-              for (RouteTable table : answer.routeTables()) {
-                found.put(
-                    table.routeTableId(),
-                    Sighting.of(table.routeTableId(), Presence.READY, targets(table))
-                        .proving(proven(table)));
-              }
-              return found;
-            });
+        .map(answer -> {
+          Map<String, Sighting> found = new HashMap<>();
+          for (RouteTable table : answer.routeTables()) {
+            found.put(
+                table.routeTableId(),
+                Sighting.of(table.routeTableId(), Presence.READY, targets(table))
+                    .proving(proven(table)));
+          }
+          return found;
+        });
   }
 
   @Override
   protected Sighting judge(PartWatchRequest part, Sighting seen) {
     return AwsCalls.applied(part, Params.RouteTable.class).stream()
         .flatMap(table -> routes(table).entrySet().stream())
-        .filter(
-            route ->
-                !Objects.equals(
-                    seen.attributes().get(route.getKey()), part.inputs().get(route.getValue())))
+        .filter(route ->
+            !Objects.equals(
+                seen.attributes().get(route.getKey()), part.inputs().get(route.getValue())))
         .findFirst()
-        .map(
-            route ->
-                Sighting.drift(
-                    seen.id(),
-                    Map.of(),
-                    "In route table %s, the route to %s has an unexpected target"
-                        .formatted(seen.id(), route.getKey())))
+        .map(route ->
+            Sighting.drift(
+                seen.id(),
+                Map.of(),
+                "In route table %s, the route to %s has an unexpected target"
+                    .formatted(seen.id(), route.getKey())))
         .orElseGet(() -> Sighting.of(seen.id(), seen.presence(), Map.of()).proving(seen.proven()));
   }
 
@@ -309,10 +291,9 @@ public final class RouteTableDriver extends Ec2Driver {
     Set<String> ids = new HashSet<>();
     ids.add(table.vpcId());
     table.associations().stream()
-        .filter(
-            one ->
-                one.associationState() != null
-                    && "associated".equals(one.associationState().stateAsString()))
+        .filter(one ->
+            one.associationState() != null
+                && "associated".equals(one.associationState().stateAsString()))
         .forEach(one -> ids.add(one.subnetId()));
     table.routes().stream()
         .filter(route -> route.state() == RouteState.ACTIVE)

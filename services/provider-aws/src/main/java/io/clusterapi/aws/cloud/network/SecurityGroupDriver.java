@@ -64,13 +64,12 @@ public final class SecurityGroupDriver extends Ec2Driver {
             AwsCalls.CREATE,
             "CreateSecurityGroup " + group.name(),
             ec2 ->
-                ec2.createSecurityGroup(
-                    r ->
-                        r.groupName(group.name())
-                            .description(group.description())
-                            .vpcId(attempt.input(PartKinds.KEY_VPC))
-                            .tagSpecifications(
-                                AwsCalls.tags(ResourceType.SECURITY_GROUP, group.tags()))))
+                ec2.createSecurityGroup(r ->
+                    r.groupName(group.name())
+                        .description(group.description())
+                        .vpcId(attempt.input(PartKinds.KEY_VPC))
+                        .tagSpecifications(
+                            AwsCalls.tags(ResourceType.SECURITY_GROUP, group.tags()))))
         .map(answer -> answer.groupId());
   }
 

@@ -98,19 +98,17 @@ public final class SecurityGroupRulesDriver implements PartDriver {
   private Uni<Void> bring(
       Account account, String id, Map<Ingress, String> declared, boolean shared) {
     return read(account, id)
-        .flatMap(
-            group -> {
-              Map<Ingress, String> found = IngressRules.found(group.ipPermissions());
-              List<IpPermission> extra = permissions(undeclared(found, declared, shared));
-              List<IpPermission> missing = new ArrayList<>();
-              declared.forEach(
-                  (rule, text) -> {
-                    if (!found.containsKey(rule)) {
-                      missing.add(IngressRules.permission(rule, text));
-                    }
-                  });
-              return authorize(account, id, missing).flatMap(_ -> revoke(account, id, extra));
-            });
+        .flatMap(group -> {
+          Map<Ingress, String> found = IngressRules.found(group.ipPermissions());
+          List<IpPermission> extra = permissions(undeclared(found, declared, shared));
+          List<IpPermission> missing = new ArrayList<>();
+          declared.forEach((rule, text) -> {
+            if (!found.containsKey(rule)) {
+              missing.add(IngressRules.permission(rule, text));
+            }
+          });
+          return authorize(account, id, missing).flatMap(_ -> revoke(account, id, extra));
+        });
   }
 
   /** The rules to revoke. */
@@ -129,15 +127,12 @@ public final class SecurityGroupRulesDriver implements PartDriver {
             AwsCalls.READ,
             "DescribeSecurityGroups " + id,
             ec2 -> ec2.describeSecurityGroups(r -> r.filters(AwsCalls.filter("group-id", id))))
-        .map(
-            answer ->
-                answer.securityGroups().stream()
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                Category.NOT_FOUND,
-                                "Security group " + id + " was not found in AWS")));
+        .map(answer ->
+            answer.securityGroups().stream()
+                .findFirst()
+                .orElseThrow(() ->
+                    AwsFailures.exception(
+                        Category.NOT_FOUND, "Security group " + id + " was not found in AWS")));
   }
 
   private Uni<Void> authorize(Account account, String id, List<IpPermission> rules) {
@@ -158,14 +153,13 @@ public final class SecurityGroupRulesDriver implements PartDriver {
     return call.apply(rules)
         .replaceWithVoid()
         .onFailure(failure -> CloudException.is(failure, needless))
-        .recoverWithUni(
-            () ->
-                Multi.createFrom()
-                    .iterable(rules.size() == 1 ? List.<IpPermission>of() : rules)
-                    .onItem()
-                    .transformToUniAndConcatenate(rule -> changeAll(List.of(rule), needless, call))
-                    .onItem()
-                    .ignoreAsUni());
+        .recoverWithUni(() ->
+            Multi.createFrom()
+                .iterable(rules.size() == 1 ? List.<IpPermission>of() : rules)
+                .onItem()
+                .transformToUniAndConcatenate(rule -> changeAll(List.of(rule), needless, call))
+                .onItem()
+                .ignoreAsUni());
   }
 
   private Uni<Void> add(Account account, String id, List<IpPermission> rules) {
@@ -193,15 +187,11 @@ public final class SecurityGroupRulesDriver implements PartDriver {
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return LimitedCalls.absentIfUnknown(read(attempt.account(), id))
-        .map(
-            group ->
-                group == null
-                    ? Set.<Ingress>of()
-                    : IngressRules.found(group.ipPermissions()).keySet())
-        .flatMap(
-            found ->
-                revoke(attempt.account(), id, permissions(found))
-                    .flatMap(_ -> revokeUnseen(attempt, id, found)))
+        .map(group ->
+            group == null ? Set.<Ingress>of() : IngressRules.found(group.ipPermissions()).keySet())
+        .flatMap(found ->
+            revoke(attempt.account(), id, permissions(found))
+                .flatMap(_ -> revokeUnseen(attempt, id, found)))
         .map(_ -> PartOutcome.gone());
   }
 
@@ -243,12 +233,11 @@ public final class SecurityGroupRulesDriver implements PartDriver {
             AwsCalls.READ,
             "DescribeSecurityGroups",
             ec2 -> ec2.describeSecurityGroups(r -> r.filters(AwsCalls.filter("group-id", ids))))
-        .map(
-            answer -> {
-              Map<String, SecurityGroup> found = new HashMap<>();
-              answer.securityGroups().forEach(group -> found.put(group.groupId(), group));
-              return parts.stream().map(part -> sighting(part, found.get(part.id()))).toList();
-            });
+        .map(answer -> {
+          Map<String, SecurityGroup> found = new HashMap<>();
+          answer.securityGroups().forEach(group -> found.put(group.groupId(), group));
+          return parts.stream().map(part -> sighting(part, found.get(part.id()))).toList();
+        });
   }
 
   private static Sighting sighting(PartWatchRequest part, SecurityGroup group) {

@@ -66,13 +66,12 @@ final class ServiceLeftovers {
         all.stream()
             .filter(one -> !removed.contains(one) && !one.isPart() && !isOfEks(one))
             .filter(one -> ownNetwork || one.hasTagOf(attempt))
-            .map(
-                one ->
-                    describe(
-                        one,
-                        ownNetwork && one.type() != Type.TARGET_GROUP
-                            ? "this resource blocks the deletion of the VPC"
-                            : ""))
+            .map(one ->
+                describe(
+                    one,
+                    ownNetwork && one.type() != Type.TARGET_GROUP
+                        ? "this resource blocks the deletion of the VPC"
+                        : ""))
             .toList());
   }
 
@@ -137,26 +136,23 @@ final class ServiceLeftovers {
             .map(NetworkResource::id)
             .collect(Collectors.toSet());
     return all.stream()
-        .filter(
-            one ->
-                switch (one.type()) {
-                  case CLASSIC_BALANCER, BALANCER -> removed.contains(one.id());
-                  case TARGET_GROUP ->
-                      tasks.contains(CleanupAnnotations.TARGET_GROUP)
-                          && (isOfService(one)
-                              || (!one.isPart()
-                                  && !one.links().isEmpty()
-                                  && removed.containsAll(one.links())))
-                          && kept.stream()
-                              .noneMatch(balancer -> one.links().contains(balancer.id()));
-                  case SECURITY_GROUP ->
-                      tasks.contains(CleanupAnnotations.SECURITY_GROUP)
-                          && one.hasTagOf(attempt)
-                          && (ownNetwork || one.description().startsWith(GROUP))
-                          && kept.stream()
-                              .noneMatch(balancer -> balancer.links().contains(one.id()));
-                  default -> false;
-                })
+        .filter(one ->
+            switch (one.type()) {
+              case CLASSIC_BALANCER, BALANCER -> removed.contains(one.id());
+              case TARGET_GROUP ->
+                  tasks.contains(CleanupAnnotations.TARGET_GROUP)
+                      && (isOfService(one)
+                          || (!one.isPart()
+                              && !one.links().isEmpty()
+                              && removed.containsAll(one.links())))
+                      && kept.stream().noneMatch(balancer -> one.links().contains(balancer.id()));
+              case SECURITY_GROUP ->
+                  tasks.contains(CleanupAnnotations.SECURITY_GROUP)
+                      && one.hasTagOf(attempt)
+                      && (ownNetwork || one.description().startsWith(GROUP))
+                      && kept.stream().noneMatch(balancer -> balancer.links().contains(one.id()));
+              default -> false;
+            })
         .toList();
   }
 

@@ -48,9 +48,7 @@ public final class ServicesDriver implements PartDriver {
 
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
-    return new ServiceLeftovers(calls, attempt, id, false)
-        .removeAll()
-        .map(_ -> PartOutcome.gone());
+    return new ServiceLeftovers(calls, attempt, id, false).removeAll().map(_ -> PartOutcome.gone());
   }
 
   @Override

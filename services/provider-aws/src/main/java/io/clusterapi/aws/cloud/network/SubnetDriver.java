@@ -69,13 +69,12 @@ public final class SubnetDriver extends Ec2Driver {
             AwsCalls.CREATE,
             "CreateSubnet %s in %s".formatted(subnet.cidr(), subnet.zone()),
             ec2 ->
-                ec2.createSubnet(
-                    r ->
-                        r.vpcId(attempt.input(PartKinds.KEY_VPC))
-                            .cidrBlock(subnet.cidr())
-                            .ipv6CidrBlock(subnet.ipv6Cidr())
-                            .availabilityZone(subnet.zone())
-                            .tagSpecifications(AwsCalls.tags(ResourceType.SUBNET, subnet.tags()))))
+                ec2.createSubnet(r ->
+                    r.vpcId(attempt.input(PartKinds.KEY_VPC))
+                        .cidrBlock(subnet.cidr())
+                        .ipv6CidrBlock(subnet.ipv6Cidr())
+                        .availabilityZone(subnet.zone())
+                        .tagSpecifications(AwsCalls.tags(ResourceType.SUBNET, subnet.tags()))))
         .map(answer -> answer.subnet().subnetId());
   }
 
@@ -97,13 +96,12 @@ public final class SubnetDriver extends Ec2Driver {
     return Multi.createFrom()
         .iterable(settings(subnet))
         .onItem()
-        .transformToUniAndConcatenate(
-            setting ->
-                calls.ec2(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "ModifySubnetAttribute of " + id,
-                    ec2 -> ec2.modifySubnetAttribute(r -> setting.accept(r.subnetId(id)))))
+        .transformToUniAndConcatenate(setting ->
+            calls.ec2(
+                attempt.account(),
+                AwsCalls.WRITE,
+                "ModifySubnetAttribute of " + id,
+                ec2 -> ec2.modifySubnetAttribute(r -> setting.accept(r.subnetId(id)))))
         .onItem()
         .ignoreAsUni()
         .flatMap(_ -> Retagging.ec2(calls, attempt, id, subnet.tags()))
@@ -141,11 +139,10 @@ public final class SubnetDriver extends Ec2Driver {
             "DeleteSubnet " + id,
             ec2 -> ec2.deleteSubnet(r -> r.subnetId(id)))
         .onFailure(ServiceLeftovers::mayHold)
-        .recoverWithUni(
-            refusal ->
-                new ServiceLeftovers(calls, attempt, attempt.input(PartKinds.KEY_VPC), true)
-                    .removeBalancers()
-                    .flatMap(_ -> Uni.createFrom().failure(refusal)))
+        .recoverWithUni(refusal ->
+            new ServiceLeftovers(calls, attempt, attempt.input(PartKinds.KEY_VPC), true)
+                .removeBalancers()
+                .flatMap(_ -> Uni.createFrom().failure(refusal)))
         .map(_ -> PartOutcome.gone());
   }
 

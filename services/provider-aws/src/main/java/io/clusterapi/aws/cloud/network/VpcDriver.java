@@ -62,11 +62,10 @@ public final class VpcDriver extends Ec2Driver {
             AwsCalls.CREATE,
             "CreateVpc " + vpc.cidr(),
             ec2 ->
-                ec2.createVpc(
-                    r ->
-                        r.cidrBlock(vpc.cidr())
-                            .amazonProvidedIpv6CidrBlock(vpc.ipv6())
-                            .tagSpecifications(AwsCalls.tags(ResourceType.VPC, vpc.tags()))))
+                ec2.createVpc(r ->
+                    r.cidrBlock(vpc.cidr())
+                        .amazonProvidedIpv6CidrBlock(vpc.ipv6())
+                        .tagSpecifications(AwsCalls.tags(ResourceType.VPC, vpc.tags()))))
         .map(answer -> answer.vpc().vpcId());
   }
 
@@ -81,18 +80,16 @@ public final class VpcDriver extends Ec2Driver {
     // DNS queries are enabled in every new VPC, so only a repeated try sets this.
     return (again ? attribute(account, id, r -> r.enableDnsSupport(v -> v.value(true))) : nothing())
         .flatMap(_ -> attribute(account, id, r -> r.enableDnsHostnames(v -> v.value(true))))
-        .flatMap(
-            _ ->
-                Boolean.TRUE.equals(vpc.closedDefaultGroup())
-                    ? closeDefaultGroup(account, id)
-                    : nothing())
+        .flatMap(_ ->
+            Boolean.TRUE.equals(vpc.closedDefaultGroup())
+                ? closeDefaultGroup(account, id)
+                : nothing())
         .flatMap(_ -> Retagging.ec2(calls, attempt, id, vpc.tags()))
-        .flatMap(
-            _ ->
-                vpc.ipv6() == null
-                    ? Uni.createFrom().item(Map.of("cidr", vpc.cidr()))
-                    : awaitIpv6(account, id)
-                        .map(range -> Map.of("cidr", vpc.cidr(), Ipv6.RANGE, range)))
+        .flatMap(_ ->
+            vpc.ipv6() == null
+                ? Uni.createFrom().item(Map.of("cidr", vpc.cidr()))
+                : awaitIpv6(account, id)
+                    .map(range -> Map.of("cidr", vpc.cidr(), Ipv6.RANGE, range)))
         .map(attributes -> PartOutcome.ready(id, attributes));
   }
 
@@ -104,17 +101,14 @@ public final class VpcDriver extends Ec2Driver {
             AwsCalls.READ,
             "DescribeVpcs " + id,
             ec2 -> ec2.describeVpcs(r -> r.filters(AwsCalls.filter("vpc-id", id))))
-        .map(
-            answer ->
-                answer.vpcs().stream()
-                    .findFirst()
-                    .flatMap(VpcDriver::ipv6Range)
-                    .orElseThrow(
-                        () ->
-                            AwsFailures.exception(
-                                Category.NOT_YET,
-                                "AWS has not assigned an IPv6 range to the VPC %s yet"
-                                    .formatted(id))));
+        .map(answer ->
+            answer.vpcs().stream()
+                .findFirst()
+                .flatMap(VpcDriver::ipv6Range)
+                .orElseThrow(() ->
+                    AwsFailures.exception(
+                        Category.NOT_YET,
+                        "AWS has not assigned an IPv6 range to the VPC %s yet".formatted(id))));
   }
 
   static Optional<String> ipv6Range(Vpc vpc) {
@@ -136,11 +130,10 @@ public final class VpcDriver extends Ec2Driver {
             AwsCalls.WRITE,
             "ModifyVpcAttribute of " + id,
             ec2 ->
-                ec2.modifyVpcAttribute(
-                    r -> {
-                      r.vpcId(id);
-                      value.accept(r);
-                    }))
+                ec2.modifyVpcAttribute(r -> {
+                  r.vpcId(id);
+                  value.accept(r);
+                }))
         .replaceWithVoid();
   }
 
@@ -155,51 +148,42 @@ public final class VpcDriver extends Ec2Driver {
             AwsCalls.READ,
             "DescribeSecurityGroups of " + id,
             ec2 ->
-                ec2.describeSecurityGroups(
-                    r ->
-                        r.filters(
-                            AwsCalls.filter("vpc-id", id),
-                            AwsCalls.filter("group-name", "default"))))
-        .flatMap(
-            answer -> {
-              SecurityGroup group =
-                  answer.securityGroups().stream()
-                      .findFirst()
-                      .orElseThrow(
-                          () ->
-                              AwsFailures.exception(
-                                  Category.NOT_FOUND,
-                                  "The default security group of %s was not found in AWS"
-                                      .formatted(id)));
-              Uni<Void> in =
-                  group.ipPermissions().isEmpty()
-                      ? nothing()
-                      : calls
-                          .ec2(
-                              account,
-                              AwsCalls.AUTHORIZE,
-                              "RevokeSecurityGroupIngress of " + group.groupId(),
-                              ec2 ->
-                                  ec2.revokeSecurityGroupIngress(
-                                      r ->
-                                          r.groupId(group.groupId())
-                                              .ipPermissions(group.ipPermissions())))
-                          .replaceWithVoid();
-              return group.ipPermissionsEgress().isEmpty()
-                  ? in
-                  : in.flatMap(
-                          _ ->
-                              calls.ec2(
-                                  account,
-                                  AwsCalls.AUTHORIZE,
-                                  "RevokeSecurityGroupEgress of " + group.groupId(),
-                                  ec2 ->
-                                      ec2.revokeSecurityGroupEgress(
-                                          r ->
-                                              r.groupId(group.groupId())
-                                                  .ipPermissions(group.ipPermissionsEgress()))))
+                ec2.describeSecurityGroups(r ->
+                    r.filters(
+                        AwsCalls.filter("vpc-id", id), AwsCalls.filter("group-name", "default"))))
+        .flatMap(answer -> {
+          SecurityGroup group =
+              answer.securityGroups().stream()
+                  .findFirst()
+                  .orElseThrow(() ->
+                      AwsFailures.exception(
+                          Category.NOT_FOUND,
+                          "The default security group of %s was not found in AWS".formatted(id)));
+          Uni<Void> in =
+              group.ipPermissions().isEmpty()
+                  ? nothing()
+                  : calls
+                      .ec2(
+                          account,
+                          AwsCalls.AUTHORIZE,
+                          "RevokeSecurityGroupIngress of " + group.groupId(),
+                          ec2 ->
+                              ec2.revokeSecurityGroupIngress(r ->
+                                  r.groupId(group.groupId()).ipPermissions(group.ipPermissions())))
                       .replaceWithVoid();
-            });
+          return group.ipPermissionsEgress().isEmpty()
+              ? in
+              : in.flatMap(_ ->
+                      calls.ec2(
+                          account,
+                          AwsCalls.AUTHORIZE,
+                          "RevokeSecurityGroupEgress of " + group.groupId(),
+                          ec2 ->
+                              ec2.revokeSecurityGroupEgress(r ->
+                                  r.groupId(group.groupId())
+                                      .ipPermissions(group.ipPermissionsEgress()))))
+                  .replaceWithVoid();
+        });
   }
 
   @Override
@@ -210,13 +194,12 @@ public final class VpcDriver extends Ec2Driver {
         .removeGroups()
         .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
         .recoverWithNull()
-        .chain(
-            () ->
-                calls.ec2(
-                    attempt.account(),
-                    AwsCalls.WRITE,
-                    "DeleteVpc " + id,
-                    ec2 -> ec2.deleteVpc(r -> r.vpcId(id))))
+        .chain(() ->
+            calls.ec2(
+                attempt.account(),
+                AwsCalls.WRITE,
+                "DeleteVpc " + id,
+                ec2 -> ec2.deleteVpc(r -> r.vpcId(id))))
         .map(_ -> PartOutcome.gone());
   }
 

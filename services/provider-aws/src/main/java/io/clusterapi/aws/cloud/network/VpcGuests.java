@@ -60,16 +60,15 @@ final class VpcGuests {
             "DescribeSecurityGroups of " + vpc,
             ec2 -> ec2.describeSecurityGroups(r -> r.filters(AwsCalls.filter("vpc-id", vpc))))
         .map(answer -> guests(attempt, answer.securityGroups()))
-        .invoke(
-            guests -> {
-              if (!guests.isEmpty()) {
-                throw AwsFailures.exception(
-                    Category.IN_USE,
-                    ("The VPC %s is still used by %s: delete these clusters, or the"
-                            + " security groups that they left behind")
-                        .formatted(vpc, String.join(", ", guests)));
-              }
-            })
+        .invoke(guests -> {
+          if (!guests.isEmpty()) {
+            throw AwsFailures.exception(
+                Category.IN_USE,
+                ("The VPC %s is still used by %s: delete these clusters, or the"
+                        + " security groups that they left behind")
+                    .formatted(vpc, String.join(", ", guests)));
+          }
+        })
         .replaceWithVoid();
   }
 

@@ -40,12 +40,11 @@ public final class VpcRangeDriver implements PartDriver {
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
     return associations(attempt)
-        .map(
-            all ->
-                all.stream()
-                    .filter(one -> PRESENT.contains(one.cidrBlockState().stateAsString()))
-                    .map(VpcCidrBlockAssociation::associationId)
-                    .findFirst());
+        .map(all ->
+            all.stream()
+                .filter(one -> PRESENT.contains(one.cidrBlockState().stateAsString()))
+                .map(VpcCidrBlockAssociation::associationId)
+                .findFirst());
   }
 
   @Override
@@ -65,22 +64,21 @@ public final class VpcRangeDriver implements PartDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     return associations(attempt)
-        .map(
-            all -> {
-              String state =
-                  all.stream()
-                      .filter(one -> one.associationId().equals(id))
-                      .map(one -> one.cidrBlockState().stateAsString())
-                      .findFirst()
-                      .orElse("not listed");
-              if (!state.equals("associated")) {
-                throw AwsFailures.exception(
-                    PRESENT.contains(state) ? Category.NOT_YET : Category.NOT_FOUND,
-                    "The range %s is not associated with the VPC: its state in AWS is \"%s\""
-                        .formatted(attempt.parameters(Params.VpcRange.class).cidr(), state));
-              }
-              return PartOutcome.ready(id, Map.of());
-            });
+        .map(all -> {
+          String state =
+              all.stream()
+                  .filter(one -> one.associationId().equals(id))
+                  .map(one -> one.cidrBlockState().stateAsString())
+                  .findFirst()
+                  .orElse("not listed");
+          if (!state.equals("associated")) {
+            throw AwsFailures.exception(
+                PRESENT.contains(state) ? Category.NOT_YET : Category.NOT_FOUND,
+                "The range %s is not associated with the VPC: its state in AWS is \"%s\""
+                    .formatted(attempt.parameters(Params.VpcRange.class).cidr(), state));
+          }
+          return PartOutcome.ready(id, Map.of());
+        });
   }
 
   @Override
@@ -103,11 +101,10 @@ public final class VpcRangeDriver implements PartDriver {
             AwsCalls.READ,
             "DescribeVpcs " + vpc,
             ec2 -> ec2.describeVpcs(r -> r.filters(AwsCalls.filter("vpc-id", vpc))))
-        .map(
-            answer ->
-                answer.vpcs().stream()
-                    .flatMap(one -> one.cidrBlockAssociationSet().stream())
-                    .filter(one -> one.cidrBlock().equals(range))
-                    .toList());
+        .map(answer ->
+            answer.vpcs().stream()
+                .flatMap(one -> one.cidrBlockAssociationSet().stream())
+                .filter(one -> one.cidrBlock().equals(range))
+                .toList());
   }
 }

@@ -34,21 +34,19 @@ public final class ZonesDriver extends LookedUpDriver {
             AwsCalls.READ,
             "DescribeAvailabilityZones in " + attempt.account().scope(),
             ec2 ->
-                ec2.describeAvailabilityZones(
-                    r ->
-                        r.filters(
-                            AwsCalls.filter("state", "available"),
-                            AwsCalls.filter("zone-type", "availability-zone"))))
-        .map(
-            answer -> {
-              List<String> zones =
-                  answer.availabilityZones().stream()
-                      .map(AvailabilityZone::zoneName)
-                      .sorted()
-                      .limit(limit)
-                      .toList();
-              return zones.isEmpty() ? Optional.empty() : Optional.of(String.join(",", zones));
-            });
+                ec2.describeAvailabilityZones(r ->
+                    r.filters(
+                        AwsCalls.filter("state", "available"),
+                        AwsCalls.filter("zone-type", "availability-zone"))))
+        .map(answer -> {
+          List<String> zones =
+              answer.availabilityZones().stream()
+                  .map(AvailabilityZone::zoneName)
+                  .sorted()
+                  .limit(limit)
+                  .toList();
+          return zones.isEmpty() ? Optional.empty() : Optional.of(String.join(",", zones));
+        });
   }
 
   @Override

@@ -89,12 +89,11 @@ public final class BucketDriver implements PartDriver {
                 id,
                 bucket.prefix() == null ? Map.of() : Map.of(BucketParts.PREFIX, bucket.prefix())))
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .transform(
-            _ ->
-                AwsFailures.exception(
-                    Category.NOT_YET,
-                    "spec.s3Bucket.name: S3 cannot find the bucket %s; the provider tries again"
-                        .formatted(bucket.name())));
+        .transform(_ ->
+            AwsFailures.exception(
+                Category.NOT_YET,
+                "spec.s3Bucket.name: S3 cannot find the bucket %s; the provider tries again"
+                    .formatted(bucket.name())));
   }
 
   private static boolean isOwned(ObjectPath mark) {
@@ -127,21 +126,19 @@ public final class BucketDriver implements PartDriver {
   private Uni<OwnerMarks> join(PartTry attempt, Params.Bucket bucket, ObjectPath path) {
     Account account = attempt.account();
     return readMarks(account, bucket.name())
-        .chain(
-            before -> {
-              BucketMark earlier = before.contents().get(path.key());
-              boolean flat = earlier != null && earlier.flat();
-              boolean member = flat || (earlier != null && attempt.request().verb() == Verb.UPDATE);
-              BucketMark mark = new BucketMark(attempt.owner().namespace(), bucket.readers(), flat);
-              return refuseStrangers(attempt, path, member ? Map.of() : before.contents())
-                  .chain(
-                      () ->
-                          mark.equals(earlier)
-                              ? Uni.createFrom().item(before)
-                              : writeMark(account, path, mark.content())
-                                  .chain(() -> readMarks(account, bucket.name())))
-                  .call(all -> refuseStrangers(attempt, path, member ? Map.of() : all.contents()));
-            });
+        .chain(before -> {
+          BucketMark earlier = before.contents().get(path.key());
+          boolean flat = earlier != null && earlier.flat();
+          boolean member = flat || (earlier != null && attempt.request().verb() == Verb.UPDATE);
+          BucketMark mark = new BucketMark(attempt.owner().namespace(), bucket.readers(), flat);
+          return refuseStrangers(attempt, path, member ? Map.of() : before.contents())
+              .chain(() ->
+                  mark.equals(earlier)
+                      ? Uni.createFrom().item(before)
+                      : writeMark(account, path, mark.content())
+                          .chain(() -> readMarks(account, bucket.name())))
+              .call(all -> refuseStrangers(attempt, path, member ? Map.of() : all.contents()));
+        });
   }
 
   /** The message names no other tenant. */
@@ -178,23 +175,20 @@ public final class BucketDriver implements PartDriver {
             AwsCalls.READ,
             "ListObjectsV2 of the bucket " + bucket,
             s3 -> s3.listObjectsV2(r -> r.bucket(bucket).prefix(marks(BucketParts.OWNER))))
-        .map(
-            listed ->
-                listed.contents().stream()
-                    .collect(Collectors.toMap(S3Object::key, S3Object::eTag)));
+        .map(listed ->
+            listed.contents().stream().collect(Collectors.toMap(S3Object::key, S3Object::eTag)));
   }
 
   private Uni<OwnerMarks> readMarks(Account account, String bucket) {
     return listMarks(account, bucket)
-        .chain(
-            versions ->
-                Multi.createFrom()
-                    .iterable(versions.keySet())
-                    .onItem()
-                    .transformToUniAndConcatenate(key -> readMark(account, bucket, key))
-                    .collect()
-                    .asMap(Map.Entry::getKey, Map.Entry::getValue)
-                    .map(contents -> new OwnerMarks(versions, contents)));
+        .chain(versions ->
+            Multi.createFrom()
+                .iterable(versions.keySet())
+                .onItem()
+                .transformToUniAndConcatenate(key -> readMark(account, bucket, key))
+                .collect()
+                .asMap(Map.Entry::getKey, Map.Entry::getValue)
+                .map(contents -> new OwnerMarks(versions, contents)));
   }
 
   /** Null for a mark that was deleted after the listing. */
@@ -245,28 +239,25 @@ public final class BucketDriver implements PartDriver {
   private Uni<?> writePolicy(Account account, String bucket, OwnerMarks marks) {
     return calls
         .accountId(account)
-        .map(
-            id ->
-                BucketMark.policy(
-                    bucket, marks.contents().values(), Regions.partition(account.scope()), id))
-        .chain(
-            policy ->
-                calls.s3(
-                    account,
-                    AwsCalls.WRITE,
-                    "PutBucketPolicy of " + bucket,
-                    s3 -> s3.putBucketPolicy(r -> r.bucket(bucket).policy(policy))))
+        .map(id ->
+            BucketMark.policy(
+                bucket, marks.contents().values(), Regions.partition(account.scope()), id))
+        .chain(policy ->
+            calls.s3(
+                account,
+                AwsCalls.WRITE,
+                "PutBucketPolicy of " + bucket,
+                s3 -> s3.putBucketPolicy(r -> r.bucket(bucket).policy(policy))))
         .chain(() -> listMarks(account, bucket))
-        .invoke(
-            now -> {
-              if (!now.equals(marks.versions())) {
-                throw AwsFailures.exception(
-                    Category.NOT_YET,
-                    ("Another cluster has just changed the bucket %s; the provider will"
-                            + " write the bucket policy again")
-                        .formatted(bucket));
-              }
-            });
+        .invoke(now -> {
+          if (!now.equals(marks.versions())) {
+            throw AwsFailures.exception(
+                Category.NOT_YET,
+                ("Another cluster has just changed the bucket %s; the provider will"
+                        + " write the bucket policy again")
+                    .formatted(bucket));
+          }
+        });
   }
 
   @Override
@@ -289,17 +280,16 @@ public final class BucketDriver implements PartDriver {
       return Uni.createFrom().item(Collateral.NONE);
     }
     return listMarks(attempt.account(), mark.bucket())
-        .map(
-            marks ->
-                marks.keySet().stream().allMatch(mark.key()::equals)
-                    ? Collateral.of(
-                        List.of(
-                            new CloudResource(
-                                kind(),
-                                mark.bucket(),
-                                "the bucket is deleted only if it contains nothing but this cluster's objects")),
-                        List.of())
-                    : Collateral.NONE);
+        .map(marks ->
+            marks.keySet().stream().allMatch(mark.key()::equals)
+                ? Collateral.of(
+                    List.of(
+                        new CloudResource(
+                            kind(),
+                            mark.bucket(),
+                            "the bucket is deleted only if it contains nothing but this cluster's objects")),
+                    List.of())
+                : Collateral.NONE);
   }
 
   /**
@@ -329,11 +319,10 @@ public final class BucketDriver implements PartDriver {
    */
   private Uni<Void> revoke(Account account, String bucket) {
     return readMarks(account, bucket)
-        .call(
-            marks ->
-                marks.contents().values().stream().anyMatch(BucketMark::namesNoNamespace)
-                    ? Uni.createFrom().voidItem()
-                    : writePolicy(account, bucket, marks))
+        .call(marks ->
+            marks.contents().values().stream().anyMatch(BucketMark::namesNoNamespace)
+                ? Uni.createFrom().voidItem()
+                : writePolicy(account, bucket, marks))
         .replaceWithVoid()
         .onFailure(failure -> hasCode(failure, "MalformedPolicy"))
         .recoverWithNull();

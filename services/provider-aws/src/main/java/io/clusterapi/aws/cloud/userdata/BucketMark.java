@@ -56,27 +56,24 @@ record BucketMark(String namespace, Map<String, List<String>> readers, boolean f
         .put("aws:SecureTransport", "false");
     Map<String, Set<String>> readers = new TreeMap<>();
     marks.forEach(mark -> mark.addTo(readers));
-    readers.forEach(
-        (folder, profiles) -> {
-          for (String profile : profiles) {
-            statements
-                .addObject()
-                .put("Effect", "Allow")
-                .put("Action", "s3:GetObject")
-                .put("Resource", arn + folder + "/*")
-                .putObject("Principal")
-                .put("AWS", "arn:%s:iam::%s:role/%s".formatted(partition, accountId, profile));
-          }
-        });
+    readers.forEach((folder, profiles) -> {
+      for (String profile : profiles) {
+        statements
+            .addObject()
+            .put("Effect", "Allow")
+            .put("Action", "s3:GetObject")
+            .put("Resource", arn + folder + "/*")
+            .putObject("Principal")
+            .put("AWS", "arn:%s:iam::%s:role/%s".formatted(partition, accountId, profile));
+      }
+    });
     return policy.toString();
   }
 
   private void addTo(Map<String, Set<String>> all) {
-    readers.forEach(
-        (folder, profiles) ->
-            Stream.of(BucketParts.prefix(namespace) + folder, folder)
-                .limit(flat ? 2 : 1)
-                .forEach(
-                    path -> all.computeIfAbsent(path, _ -> new TreeSet<>()).addAll(profiles)));
+    readers.forEach((folder, profiles) ->
+        Stream.of(BucketParts.prefix(namespace) + folder, folder)
+            .limit(flat ? 2 : 1)
+            .forEach(path -> all.computeIfAbsent(path, _ -> new TreeSet<>()).addAll(profiles)));
   }
 }

@@ -65,16 +65,13 @@ public final class IgnitionObjectDriver implements PartDriver {
     String seconds = String.valueOf(wanted.urlSeconds() == null ? 0 : wanted.urlSeconds());
     return bootstrap
         .read(wanted.namespace(), wanted.secret())
-        .flatMap(
-            data ->
-                IgnitionData.version(data)
-                    .map(
-                        version ->
-                            write(attempt, ObjectPath.parse(id), data)
-                                .replaceWith(
-                                    PartOutcome.ready(
-                                        id, Map.of(VERSION, version, URL_SECONDS, seconds))))
-                    .orElseGet(() -> Uni.createFrom().item(PartOutcome.ready(id, Map.of()))));
+        .flatMap(data ->
+            IgnitionData.version(data)
+                .map(version ->
+                    write(attempt, ObjectPath.parse(id), data)
+                        .replaceWith(
+                            PartOutcome.ready(id, Map.of(VERSION, version, URL_SECONDS, seconds))))
+                .orElseGet(() -> Uni.createFrom().item(PartOutcome.ready(id, Map.of()))));
   }
 
   private Uni<?> write(PartTry attempt, ObjectPath path, byte[] data) {
@@ -91,12 +88,11 @@ public final class IgnitionObjectDriver implements PartDriver {
                             .serverSideEncryption(ServerSideEncryption.AWS_KMS),
                     AsyncRequestBody.fromBytes(data)))
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .transform(
-            _ ->
-                AwsFailures.exception(
-                    Category.NOT_YET,
-                    "The bucket %s does not exist: see the condition S3BucketCreated of the AWSCluster"
-                        .formatted(path.bucket())));
+        .transform(_ ->
+            AwsFailures.exception(
+                Category.NOT_YET,
+                "The bucket %s does not exist: see the condition S3BucketCreated of the AWSCluster"
+                    .formatted(path.bucket())));
   }
 
   @Override
@@ -111,11 +107,10 @@ public final class IgnitionObjectDriver implements PartDriver {
             AwsCalls.WRITE,
             "DeleteObject in the bucket " + path.bucket(),
             s3 -> s3.deleteObject(r -> r.bucket(path.bucket()).key(path.key())))
-        .onFailure(
-            failure ->
-                bestEffort
-                    && failure instanceof CloudException cloud
-                    && cloud.failure().code().equals("AccessDenied"))
+        .onFailure(failure ->
+            bestEffort
+                && failure instanceof CloudException cloud
+                && cloud.failure().code().equals("AccessDenied"))
         .recoverWithNull()
         .replaceWith(PartOutcome.gone());
   }

@@ -33,11 +33,9 @@ public final class InstanceUserData {
     if (!stored.isEmpty()) {
       return url(attempt)
           .map(url -> IgnitionPointer.of(url, stored, instance.ignition()))
-          .map(
-              pointer ->
-                  limited(
-                      pointer,
-                      "shorten spec.ignition.tls.certificateAuthorities in a new template"));
+          .map(pointer ->
+              limited(
+                  pointer, "shorten spec.ignition.tls.certificateAuthorities in a new template"));
     }
     if (instance.raw() != null) {
       return bootstrap

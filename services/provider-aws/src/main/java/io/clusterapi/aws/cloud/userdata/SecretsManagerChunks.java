@@ -35,12 +35,11 @@ record SecretsManagerChunks(AwsCalls calls) implements ChunkStore {
             AwsCalls.WRITE,
             "CreateSecret " + name,
             secrets ->
-                secrets.createSecret(
-                    r ->
-                        r.name(name)
-                            .clientRequestToken(token)
-                            .secretBinary(SdkBytes.fromByteArray(chunk))
-                            .tags(marks)))
+                secrets.createSecret(r ->
+                    r.name(name)
+                        .clientRequestToken(token)
+                        .secretBinary(SdkBytes.fromByteArray(chunk))
+                        .tags(marks)))
         .replaceWithVoid();
   }
 

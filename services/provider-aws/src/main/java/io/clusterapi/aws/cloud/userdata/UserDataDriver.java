@@ -64,16 +64,13 @@ public final class UserDataDriver implements PartDriver {
     // Ignition cannot read these secrets, so its config is not stored here.
     return bootstrap
         .read(data.namespace(), data.secret())
-        .flatMap(
-            bytes ->
-                IgnitionData.version(bytes)
-                    .map(
-                        version ->
-                            PartOutcome.ready(
-                                written(attempt, id, 0),
-                                Map.of(IgnitionObjectDriver.VERSION, version)))
-                    .map(outcome -> Uni.createFrom().item(outcome))
-                    .orElseGet(() -> write(attempt, id, data, bytes)));
+        .flatMap(bytes ->
+            IgnitionData.version(bytes)
+                .map(version ->
+                    PartOutcome.ready(
+                        written(attempt, id, 0), Map.of(IgnitionObjectDriver.VERSION, version)))
+                .map(outcome -> Uni.createFrom().item(outcome))
+                .orElseGet(() -> write(attempt, id, data, bytes)));
   }
 
   private Uni<PartOutcome> write(PartTry attempt, String id, Params.UserData data, byte[] content) {
@@ -81,34 +78,31 @@ public final class UserDataDriver implements PartDriver {
     return Uni.createFrom()
         .item(content)
         .map(bytes -> UserData.chunks(UserData.gzip(bytes), backend.chunkSize()))
-        .flatMap(
-            chunks -> {
-              if (chunks.size() > backend.mostChunks()) {
-                throw AwsFailures.exception(
-                    Category.INVALID,
-                    ("The bootstrap data is too large: it needs %d secrets, but the limit"
-                            + " is %d: shorten the files in the bootstrap configuration")
-                        .formatted(chunks.size(), backend.mostChunks()));
-              }
-              return Multi.createFrom()
-                  .iterable(IntStream.range(0, chunks.size()).boxed().toList())
-                  .onItem()
-                  .transformToUniAndMerge(
-                      i ->
-                          store(backend)
-                              .write(
-                                  attempt.account(),
-                                  backend.name(prefix(id), i),
-                                  chunks.get(i),
-                                  data.tags()))
-                  .onItem()
-                  .ignoreAsUni()
-                  .map(
-                      _ ->
-                          PartOutcome.ready(
-                              written(attempt, id, chunks.size()),
-                              Map.of("chunks", Integer.toString(chunks.size()))));
-            });
+        .flatMap(chunks -> {
+          if (chunks.size() > backend.mostChunks()) {
+            throw AwsFailures.exception(
+                Category.INVALID,
+                ("The bootstrap data is too large: it needs %d secrets, but the limit"
+                        + " is %d: shorten the files in the bootstrap configuration")
+                    .formatted(chunks.size(), backend.mostChunks()));
+          }
+          return Multi.createFrom()
+              .iterable(IntStream.range(0, chunks.size()).boxed().toList())
+              .onItem()
+              .transformToUniAndMerge(i ->
+                  store(backend)
+                      .write(
+                          attempt.account(),
+                          backend.name(prefix(id), i),
+                          chunks.get(i),
+                          data.tags()))
+              .onItem()
+              .ignoreAsUni()
+              .map(_ ->
+                  PartOutcome.ready(
+                      written(attempt, id, chunks.size()),
+                      Map.of("chunks", Integer.toString(chunks.size()))));
+        });
   }
 
   /** The common prefix of the secrets' names: the identifier without the number. */

@@ -27,13 +27,12 @@ public final class AddonRights {
     return machines.stream()
         .filter(sketch -> sketch.site().group().filter(MachineGroup::controlPlane).isPresent())
         .limit(1)
-        .<Probe<?>>flatMap(
-            sketch ->
-                sketch
-                    .all(PartKinds.INSTANCE, Params.Instance.class)
-                    .map(Params.Instance::profile)
-                    .filter(AwsCheck::isGiven)
-                    .map(profile -> probe(sketch.site(), profile.replaceFirst(".*/", ""), actions)))
+        .<Probe<?>>flatMap(sketch ->
+            sketch
+                .all(PartKinds.INSTANCE, Params.Instance.class)
+                .map(Params.Instance::profile)
+                .filter(AwsCheck::isGiven)
+                .map(profile -> probe(sketch.site(), profile.replaceFirst(".*/", ""), actions)))
         .toList();
   }
 

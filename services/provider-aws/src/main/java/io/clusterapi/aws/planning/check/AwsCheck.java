@@ -283,45 +283,42 @@ public final class AwsCheck implements CheckRules {
         sketch.site().group().isEmpty() ? "spec.bastion.instanceType" : "spec.instanceType";
     sketch
         .all(PartKinds.INSTANCE, Params.Instance.class)
-        .forEach(
-            one ->
-                all.add(
-                    new Hosts(
-                        one.type(),
-                        ofInstance,
-                        one.keyName(),
-                        "spec.sshKeyName",
-                        List.of(one.subnet()))));
+        .forEach(one ->
+            all.add(
+                new Hosts(
+                    one.type(),
+                    ofInstance,
+                    one.keyName(),
+                    "spec.sshKeyName",
+                    List.of(one.subnet()))));
     List<String> subnets = new ArrayList<>();
     sketch
         .all(NodeGroupParams.KIND, NodeGroupParams.class)
         .map(NodeGroupParams::fixed)
-        .forEach(
-            group -> {
-              subnets.addAll(group.subnets());
-              all.add(
-                  new Hosts(
-                      group.instanceType(),
-                      "spec.instanceType",
-                      group.ssh() == null ? null : group.ssh().key(),
-                      "spec.remoteAccess.sshKeyName",
-                      subnets));
-            });
+        .forEach(group -> {
+          subnets.addAll(group.subnets());
+          all.add(
+              new Hosts(
+                  group.instanceType(),
+                  "spec.instanceType",
+                  group.ssh() == null ? null : group.ssh().key(),
+                  "spec.remoteAccess.sshKeyName",
+                  subnets));
+        });
     sketch
         .all(PartKinds.SCALING_GROUP, PoolParams.ScalingGroup.class)
         .forEach(group -> subnets.addAll(group.subnets()));
     sketch
         .all(PartKinds.LAUNCH_TEMPLATE, PoolParams.LaunchTemplate.class)
         .map(PoolParams.LaunchTemplate::settings)
-        .forEach(
-            one ->
-                all.add(
-                    new Hosts(
-                        one.type(),
-                        "spec.awsLaunchTemplate.instanceType",
-                        one.keyName(),
-                        "spec.awsLaunchTemplate.sshKeyName",
-                        subnets)));
+        .forEach(one ->
+            all.add(
+                new Hosts(
+                    one.type(),
+                    "spec.awsLaunchTemplate.instanceType",
+                    one.keyName(),
+                    "spec.awsLaunchTemplate.sshKeyName",
+                    subnets)));
     return all;
   }
 

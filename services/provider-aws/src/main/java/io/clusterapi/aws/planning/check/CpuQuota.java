@@ -35,11 +35,9 @@ public record CpuQuota(String code, String name) {
     return FAMILIES.stream()
         .filter(family -> series.matches(family.series()) && (!spot || family.spot() != null))
         .findFirst()
-        .map(
-            family ->
-                new CpuQuota(
-                    spot ? family.spot() : family.onDemand(),
-                    "vCPUs for %s %s instances"
-                        .formatted(family.name(), spot ? "Spot" : "On-Demand")));
+        .map(family ->
+            new CpuQuota(
+                spot ? family.spot() : family.onDemand(),
+                "vCPUs for %s %s instances".formatted(family.name(), spot ? "Spot" : "On-Demand")));
   }
 }

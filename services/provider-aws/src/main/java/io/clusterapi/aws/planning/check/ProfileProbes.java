@@ -68,14 +68,13 @@ final class ProfileProbes {
             "Create the instance profile, for example with clusterawsadm and"
                 + " examples/clusterawsadm.yaml, or use another instance profile");
     return profileNames(sketch)
-        .map(
-            name ->
-                Probe.exists(
-                    question,
-                    site.account(),
-                    new HasProfile(name),
-                    "the instance profile " + name,
-                    "IAM"))
+        .map(name ->
+            Probe.exists(
+                question,
+                site.account(),
+                new HasProfile(name),
+                "the instance profile " + name,
+                "IAM"))
         .toList();
   }
 }

@@ -47,14 +47,13 @@ public final class InstanceTypeCheck {
         false,
         eligible ->
             eligible.filter(types -> !types.contains(type)).stream()
-                .map(
-                    types ->
-                        question.failed(
-                            "The AWS account is on the Free plan, which cannot launch " + type,
-                            Alternatives.suchAs(
-                                types.stream()
-                                    .filter(other -> isGraviton(other) == isGraviton(type))
-                                    .sorted(Alternatives.nearestTo(type)))))
+                .map(types ->
+                    question.failed(
+                        "The AWS account is on the Free plan, which cannot launch " + type,
+                        Alternatives.suchAs(
+                            types.stream()
+                                .filter(other -> isGraviton(other) == isGraviton(type))
+                                .sorted(Alternatives.nearestTo(type)))))
                 .toList());
   }
 

@@ -42,12 +42,11 @@ class AwsProxyTest {
     server =
         vertx
             .createHttpServer()
-            .requestHandler(
-                request ->
-                    request
-                        .response()
-                        .putHeader("Content-Type", "text/xml")
-                        .end("<Response><GetCallerIdentityResult/><vpcSet/></Response>"))
+            .requestHandler(request ->
+                request
+                    .response()
+                    .putHeader("Content-Type", "text/xml")
+                    .end("<Response><GetCallerIdentityResult/><vpcSet/></Response>"))
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()

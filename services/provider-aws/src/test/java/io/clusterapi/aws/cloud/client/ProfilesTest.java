@@ -49,13 +49,12 @@ class ProfilesTest {
                     profile.formatted(NEVER_LOGGED_IN).getBytes(StandardCharsets.UTF_8)))
             .build();
     Throwable failure =
-        catchThrowable(
-            () ->
-                ProfileCredentialsProvider.builder()
-                    .profileFile(file)
-                    .profileName("work")
-                    .build()
-                    .resolveCredentials());
+        catchThrowable(() ->
+            ProfileCredentialsProvider.builder()
+                .profileFile(file)
+                .profileName("work")
+                .build()
+                .resolveCredentials());
     assertThat(failure).isNotNull();
     assertThat(failure).hasMessageNotContainingAny("class path", "classpath", "did not contain");
   }

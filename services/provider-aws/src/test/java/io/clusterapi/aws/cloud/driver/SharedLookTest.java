@@ -43,10 +43,9 @@ class SharedLookTest {
     List<CompletableFuture<Optional<String>>> found = new ArrayList<>();
     // The scheduler has one thread, so no call is made before all have asked.
     scheduler
-        .submit(
-            () ->
-                List.of("b", "a", "none")
-                    .forEach(key -> found.add(find("owner", key).subscribeAsCompletionStage())))
+        .submit(() ->
+            List.of("b", "a", "none")
+                .forEach(key -> found.add(find("owner", key).subscribeAsCompletionStage())))
         .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(found.get(0).get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).contains("id-of-b");

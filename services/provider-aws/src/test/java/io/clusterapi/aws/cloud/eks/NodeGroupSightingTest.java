@@ -40,13 +40,12 @@ class NodeGroupSightingTest {
   private static Sighting judge(Nodegroup group, String update, Map<String, String> before) {
     Optional<Update> last =
         Optional.ofNullable(update)
-            .map(
-                status ->
-                    Update.builder()
-                        .id("u1")
-                        .status(status)
-                        .errors(error -> error.errorMessage("a budget forbids it"))
-                        .build());
+            .map(status ->
+                Update.builder()
+                    .id("u1")
+                    .status(status)
+                    .errors(error -> error.errorMessage("a budget forbids it"))
+                    .build());
     return new NodeGroupSighting(group, List.of(), List.of(), last)
         .judge(
             new PartWatchRequest(null, "", "", "", "arn", PartPhase.READY, before, "", Map.of(), 0),

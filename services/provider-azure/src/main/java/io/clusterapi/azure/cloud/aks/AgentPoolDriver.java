@@ -76,30 +76,27 @@ final class AgentPoolDriver implements PartDriver {
 
   private Uni<FoundAgentPool> read(PartTry attempt, String id) {
     return readCluster(attempt.account(), id)
-        .map(
-            cluster ->
-                FoundAgentPool.in(cluster, id)
-                    .orElseThrow(
-                        () ->
-                            AzureFailures.exception(
-                                Category.NOT_FOUND, "", "AKS does not list agent pool " + id)));
+        .map(cluster ->
+            FoundAgentPool.in(cluster, id)
+                .orElseThrow(() ->
+                    AzureFailures.exception(
+                        Category.NOT_FOUND, "", "AKS does not list agent pool " + id)));
   }
 
   @Override
   public Uni<Optional<String>> find(PartTry attempt) {
     String id = attempt.parameters(AgentPool.class).id();
     return readCluster(attempt.account(), id)
-        .map(
-            cluster -> {
-              Optional<FoundAgentPool> found = FoundAgentPool.in(cluster, id);
-              if (attempt.request().verb() != Verb.DELETE) {
-                found.ifPresent(pool -> requireOwned(pool, attempt, id));
-                if (found.isEmpty() && !FoundAgentPool.isAtRest(cluster.path("properties"))) {
-                  throw busy(id);
-                }
-              }
-              return found.filter(pool -> pool.belongsTo(attempt.owner().mark())).map(_ -> id);
-            });
+        .map(cluster -> {
+          Optional<FoundAgentPool> found = FoundAgentPool.in(cluster, id);
+          if (attempt.request().verb() != Verb.DELETE) {
+            found.ifPresent(pool -> requireOwned(pool, attempt, id));
+            if (found.isEmpty() && !FoundAgentPool.isAtRest(cluster.path("properties"))) {
+              throw busy(id);
+            }
+          }
+          return found.filter(pool -> pool.belongsTo(attempt.owner().mark())).map(_ -> id);
+        });
   }
 
   private static void requireOwned(FoundAgentPool found, PartTry attempt, String id) {
@@ -135,11 +132,10 @@ final class AgentPoolDriver implements PartDriver {
     }
     return read(attempt, id)
         .invoke(found -> requireOwned(found, attempt, id))
-        .flatMap(
-            found ->
-                attempt.parameters(AgentPool.class).released().isEmpty()
-                    ? Uni.createFrom().item(found)
-                    : withMachines(attempt.account(), id, found))
+        .flatMap(found ->
+            attempt.parameters(AgentPool.class).released().isEmpty()
+                ? Uni.createFrom().item(found)
+                : withMachines(attempt.account(), id, found))
         .flatMap(found -> takeStep(attempt, id, found))
         .onFailure(CloudException.class)
         .transform(AgentPoolDriver::leaveToObserver);
@@ -162,10 +158,9 @@ final class AgentPoolDriver implements PartDriver {
     List<String> removed = attempt.removedPaths("properties"::equals);
     Optional<Step> step = found.next(wanted, removed).filter(_ -> found.takesWrites());
     Uni<PartOutcome> outcome =
-        step.map(
-                next ->
-                    send(attempt.account(), id, found, next)
-                        .map(answer -> underWay(id, answer.operation(), next.digest())))
+        step.map(next ->
+                send(attempt.account(), id, found, next)
+                    .map(answer -> underWay(id, answer.operation(), next.digest())))
             .orElseGet(() -> Uni.createFrom().item(PartOutcome.pending(id, Map.of())));
     // A success would forget the values that must still be removed.
     return step.filter(next -> !next.deletesMachines()).isEmpty() && found.stillHas(wanted, removed)
@@ -189,25 +184,24 @@ final class AgentPoolDriver implements PartDriver {
   @Override
   public Uni<PartOutcome> delete(PartTry attempt, String id) {
     return read(attempt, id)
-        .flatMap(
-            found -> {
-              if (!found.belongsTo(attempt.owner().mark())) {
-                return Uni.createFrom().item(PartOutcome.gone());
-              }
-              if (found.state().equals("Deleting")) {
-                return Uni.createFrom().item(PartOutcome.going(id));
-              }
-              if (found.systemPools().equals(List.of(AgentPool.nameOf(id)))) {
-                throw AzureFailures.exception(
-                    Category.INVALID, "", AgentPool.describeLastSystemPool(AgentPool.nameOf(id)));
-              }
-              if (!found.takesWrites()) {
-                throw busy(id);
-              }
-              return calls
-                  .delete(attempt.account(), TYPE, id)
-                  .map(answer -> underWay(id, answer.operation(), ""));
-            });
+        .flatMap(found -> {
+          if (!found.belongsTo(attempt.owner().mark())) {
+            return Uni.createFrom().item(PartOutcome.gone());
+          }
+          if (found.state().equals("Deleting")) {
+            return Uni.createFrom().item(PartOutcome.going(id));
+          }
+          if (found.systemPools().equals(List.of(AgentPool.nameOf(id)))) {
+            throw AzureFailures.exception(
+                Category.INVALID, "", AgentPool.describeLastSystemPool(AgentPool.nameOf(id)));
+          }
+          if (!found.takesWrites()) {
+            throw busy(id);
+          }
+          return calls
+              .delete(attempt.account(), TYPE, id)
+              .map(answer -> underWay(id, answer.operation(), ""));
+        });
   }
 
   @Override
@@ -241,13 +235,12 @@ final class AgentPoolDriver implements PartDriver {
       Account account, List<PartWatchRequest> pools, List<ObjectNode> operations) {
     return readCluster(account, pools.getFirst().id())
         .onItem()
-        .transformToMulti(
-            cluster ->
-                Multi.createFrom()
-                    .range(0, pools.size())
-                    .onItem()
-                    .transformToUniAndConcatenate(
-                        i -> sight(account, pools.get(i), cluster, operations.get(i))));
+        .transformToMulti(cluster ->
+            Multi.createFrom()
+                .range(0, pools.size())
+                .onItem()
+                .transformToUniAndConcatenate(
+                    i -> sight(account, pools.get(i), cluster, operations.get(i))));
   }
 
   /** One pool must not hide the others, but the observer must hear of refused credentials. */

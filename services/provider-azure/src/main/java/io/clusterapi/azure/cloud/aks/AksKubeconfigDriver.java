@@ -62,34 +62,29 @@ final class AksKubeconfigDriver extends KubeconfigDriver {
     AksParams.Kubeconfig wanted = attempt.parameters(AksParams.Kubeconfig.class);
     return calls
         .find(attempt.account(), ArmType.MANAGED_CLUSTER, wanted.cluster())
-        .flatMap(
-            found -> {
-              if (found == null || !EmbeddedDriver.hasMark(found, attempt.owner().mark())) {
-                throw AzureFailures.exception(
-                    Category.NOT_YET,
-                    "",
-                    ("%s does not exist in Azure or lacks this object's ownership tag, so the"
-                            + " provider cannot fetch its kubeconfig")
-                        .formatted(wanted.cluster()));
-              }
-              return Multi.createFrom()
-                  .iterable(wanted.keys().keySet())
-                  .onItem()
-                  .transformToUniAndConcatenate(
-                      key ->
-                          generate(
-                              attempt.account(),
-                              wanted,
-                              key,
-                              ManagedClusterDriver.hasLocalAccounts(found)))
-                  .collect()
-                  .in(
-                      () -> new Contents(new HashMap<>(), new HashMap<>()),
-                      (all, next) -> {
-                        all.values().putAll(next.values());
-                        all.attributes().putAll(next.attributes());
-                      });
-            });
+        .flatMap(found -> {
+          if (found == null || !EmbeddedDriver.hasMark(found, attempt.owner().mark())) {
+            throw AzureFailures.exception(
+                Category.NOT_YET,
+                "",
+                ("%s does not exist in Azure or lacks this object's ownership tag, so the"
+                        + " provider cannot fetch its kubeconfig")
+                    .formatted(wanted.cluster()));
+          }
+          return Multi.createFrom()
+              .iterable(wanted.keys().keySet())
+              .onItem()
+              .transformToUniAndConcatenate(key ->
+                  generate(
+                      attempt.account(), wanted, key, ManagedClusterDriver.hasLocalAccounts(found)))
+              .collect()
+              .in(
+                  () -> new Contents(new HashMap<>(), new HashMap<>()),
+                  (all, next) -> {
+                    all.values().putAll(next.values());
+                    all.attributes().putAll(next.attributes());
+                  });
+        });
   }
 
   private Uni<Contents> generate(
@@ -100,28 +95,26 @@ final class AksKubeconfigDriver extends KubeconfigDriver {
           .map(issued -> new Contents(Map.of(key, issued.text()), Map.of()));
     }
     return fetch(account, wanted, localAccounts)
-        .flatMap(
-            issued ->
-                localAccounts
-                    ? Uni.createFrom()
-                        .item(
-                            new Contents(
-                                Map.of(key, issued.text()),
-                                attributes(issued, AksParams.LONGEST_RENEWAL)))
-                    : requireLent(account, wanted.namespace())
-                        .chain(() -> calls.issueToken(account, AUDIENCE))
-                        .map(
-                            token ->
-                                new Contents(
-                                    Map.of(
-                                        key,
-                                        render(
-                                            issued.cluster(),
-                                            issued.server(),
-                                            issued.authority(),
-                                            issued.cluster() + "-capi-admin",
-                                            user -> user.put("token", token.text()))),
-                                    attributes(issued, token.life().dividedBy(2)))));
+        .flatMap(issued ->
+            localAccounts
+                ? Uni.createFrom()
+                    .item(
+                        new Contents(
+                            Map.of(key, issued.text()),
+                            attributes(issued, AksParams.LONGEST_RENEWAL)))
+                : requireLent(account, wanted.namespace())
+                    .chain(() -> calls.issueToken(account, AUDIENCE))
+                    .map(token ->
+                        new Contents(
+                            Map.of(
+                                key,
+                                render(
+                                    issued.cluster(),
+                                    issued.server(),
+                                    issued.authority(),
+                                    issued.cluster() + "-capi-admin",
+                                    user -> user.put("token", token.text()))),
+                            attributes(issued, token.life().dividedBy(2)))));
   }
 
   /**
@@ -135,20 +128,19 @@ final class AksKubeconfigDriver extends KubeconfigDriver {
     return credentials
         .identity(name[0], name[1])
         .map(identity -> identity.getSpec().allowedNamespaces)
-        .invoke(
-            allowed -> {
-              if (allowed == null || allowed.list == null || !allowed.list.contains(namespace)) {
-                throw OperationFailure.throttled(
-                        CloudConfig.PASSWORD_NOT_LENT,
-                        ("Local accounts are disabled, so the kubeconfig must contain a token of"
-                                + " AzureClusterIdentity %s, but only namespaces in the identity's"
-                                + " spec.allowedNamespaces.list can receive that token: have the namespace %s added to"
-                                + " that list, or enable local accounts")
-                            .formatted(account.identity(), namespace),
-                        Duration.ofMinutes(1))
-                    .untilChangeOf(CredentialChanges.identity(name[1]));
-              }
-            });
+        .invoke(allowed -> {
+          if (allowed == null || allowed.list == null || !allowed.list.contains(namespace)) {
+            throw OperationFailure.throttled(
+                    CloudConfig.PASSWORD_NOT_LENT,
+                    ("Local accounts are disabled, so the kubeconfig must contain a token of"
+                            + " AzureClusterIdentity %s, but only namespaces in the identity's"
+                            + " spec.allowedNamespaces.list can receive that token: have the namespace %s added to"
+                            + " that list, or enable local accounts")
+                        .formatted(account.identity(), namespace),
+                    Duration.ofMinutes(1))
+                .untilChangeOf(CredentialChanges.identity(name[1]));
+          }
+        });
   }
 
   private Map<String, String> attributes(IssuedKubeconfig issued, Duration renewAfter) {
@@ -188,19 +180,17 @@ final class AksKubeconfigDriver extends KubeconfigDriver {
     return Multi.createFrom()
         .iterable(parts)
         .onItem()
-        .transformToUniAndConcatenate(
-            part ->
-                calls
-                    .logIn(account)
-                    .chain(() -> isCurrent(part))
-                    .map(
-                        current ->
-                            current
-                                ? Sighting.of(part.id(), Presence.READY, Map.of())
-                                : Sighting.drift(
-                                    part.id(),
-                                    Map.of(),
-                                    "Secret %s is missing or outdated".formatted(part.id()))))
+        .transformToUniAndConcatenate(part ->
+            calls
+                .logIn(account)
+                .chain(() -> isCurrent(part))
+                .map(current ->
+                    current
+                        ? Sighting.of(part.id(), Presence.READY, Map.of())
+                        : Sighting.drift(
+                            part.id(),
+                            Map.of(),
+                            "Secret %s is missing or outdated".formatted(part.id()))))
         .collect()
         .asList();
   }
@@ -209,19 +199,17 @@ final class AksKubeconfigDriver extends KubeconfigDriver {
   private Uni<Boolean> isCurrent(PartWatchRequest part) {
     String authority = part.attributes().get(AksParams.AUTHORITY);
     return AksParams.read(part.parameters(), AksParams.Kubeconfig.class)
-        .map(
-            wanted ->
-                secrets
-                    .secret(wanted.namespace(), wanted.secret())
-                    .map(Optional::isPresent)
-                    .onFailure(ServiceClient.Failure.class)
-                    .recoverWithItem(true)
-                    .flatMap(
-                        exists ->
-                            !exists || authority == null
-                                ? Uni.createFrom().item(exists)
-                                : fetch(part.account(), wanted, false)
-                                    .map(issued -> issued.digest().equals(authority))))
+        .map(wanted ->
+            secrets
+                .secret(wanted.namespace(), wanted.secret())
+                .map(Optional::isPresent)
+                .onFailure(ServiceClient.Failure.class)
+                .recoverWithItem(true)
+                .flatMap(exists ->
+                    !exists || authority == null
+                        ? Uni.createFrom().item(exists)
+                        : fetch(part.account(), wanted, false)
+                            .map(issued -> issued.digest().equals(authority))))
         .orElseGet(() -> Uni.createFrom().item(false));
   }
 }

@@ -39,13 +39,12 @@ final class ContainerDriver extends EmbeddedDriver {
   protected Uni<Boolean> holdsOthers(PartTry attempt, String id, ObjectNode found) {
     Uni<Boolean> filled =
         contents(attempt, id, found).map(contents -> !contents.keptBy().isEmpty());
-    return filled.invoke(
-        answer -> {
-          absences.found(id + " " + !answer);
-          if (!absences.believed(id + " " + answer)) {
-            throw lookingAgain(id);
-          }
-        });
+    return filled.invoke(answer -> {
+      absences.found(id + " " + !answer);
+      if (!absences.believed(id + " " + answer)) {
+        throw lookingAgain(id);
+      }
+    });
   }
 
   @Override

@@ -123,26 +123,23 @@ abstract class EmbeddedDriver implements PartDriver {
         attempt.request().verb() == Verb.ENSURE
             ? calls.find(attempt.account(), type, id)
             : calls.get(attempt.account(), type, id);
-    return read.flatMap(
-        found ->
-            owns(attempt, wanted, found)
-                .flatMap(
-                    owned -> {
-                      if (found == null) {
-                        return createMissing(attempt, wanted, owned);
-                      }
-                      if (owned && wanted.policy() != Policy.SKIP) {
-                        return update(attempt, wanted, found);
-                      }
-                      if (wanted.policy() != Policy.SKIP && !wanted.usesExisting()) {
-                        throw taken(type, id, found);
-                      }
-                      if (isBusy(found)) {
-                        throw busy(id, found);
-                      }
-                      return Uni.createFrom()
-                          .item(PartOutcome.ready(id, settled(found, owned, "")));
-                    }));
+    return read.flatMap(found ->
+        owns(attempt, wanted, found)
+            .flatMap(owned -> {
+              if (found == null) {
+                return createMissing(attempt, wanted, owned);
+              }
+              if (owned && wanted.policy() != Policy.SKIP) {
+                return update(attempt, wanted, found);
+              }
+              if (wanted.policy() != Policy.SKIP && !wanted.usesExisting()) {
+                throw taken(type, id, found);
+              }
+              if (isBusy(found)) {
+                throw busy(id, found);
+              }
+              return Uni.createFrom().item(PartOutcome.ready(id, settled(found, owned, "")));
+            }));
   }
 
   private Uni<PartOutcome> createMissing(
@@ -196,25 +193,22 @@ abstract class EmbeddedDriver implements PartDriver {
   private Uni<PartOutcome> written(AksParams.Resource wanted, Uni<ArmAnswer> write) {
     return write
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .transform(
-            failure ->
-                AzureFailures.exception(
-                    Category.NOT_YET,
-                    ((CloudException) failure).failure().code(),
-                    failure.getMessage()))
-        .map(
-            answer ->
-                answer.operation().isEmpty() && state(answer.body()).equals(SUCCEEDED)
-                    ? PartOutcome.ready(
-                        wanted.id(),
-                        settled(
-                            answer.body(),
-                            true,
-                            ArmDifferences.summarize(answer.body(), wanted.body())))
-                    : PartOutcome.pending(
-                        wanted.id(),
-                        Map.of(
-                            AksParams.MANAGED, "true", AksParams.OPERATION, answer.operation())));
+        .transform(failure ->
+            AzureFailures.exception(
+                Category.NOT_YET,
+                ((CloudException) failure).failure().code(),
+                failure.getMessage()))
+        .map(answer ->
+            answer.operation().isEmpty() && state(answer.body()).equals(SUCCEEDED)
+                ? PartOutcome.ready(
+                    wanted.id(),
+                    settled(
+                        answer.body(),
+                        true,
+                        ArmDifferences.summarize(answer.body(), wanted.body())))
+                : PartOutcome.pending(
+                    wanted.id(),
+                    Map.of(AksParams.MANAGED, "true", AksParams.OPERATION, answer.operation())));
   }
 
   private Map<String, String> settled(ObjectNode found, boolean owned, String tolerated) {
@@ -240,50 +234,45 @@ abstract class EmbeddedDriver implements PartDriver {
     }
     return calls
         .get(attempt.account(), type, id)
-        .flatMap(
-            found ->
-                owns(attempt, wanted, found)
-                    .flatMap(
-                        owned -> {
-                          if (!owned) {
-                            return left;
-                          }
-                          if (state(found).equals("Deleting")) {
-                            return Uni.createFrom().item(PartOutcome.going(id));
-                          }
-                          return holdsOthers(attempt, id, found)
-                              .flatMap(
-                                  stays ->
-                                      stays
-                                          ? left
-                                          : calls
-                                              .delete(attempt.account(), type, id)
-                                              .map(answer -> accepted(id, answer)));
-                        }))
+        .flatMap(found ->
+            owns(attempt, wanted, found)
+                .flatMap(owned -> {
+                  if (!owned) {
+                    return left;
+                  }
+                  if (state(found).equals("Deleting")) {
+                    return Uni.createFrom().item(PartOutcome.going(id));
+                  }
+                  return holdsOthers(attempt, id, found)
+                      .flatMap(stays ->
+                          stays
+                              ? left
+                              : calls
+                                  .delete(attempt.account(), type, id)
+                                  .map(answer -> accepted(id, answer)));
+                }))
         // Nothing was ever made in a mistyped subscription.
-        .onFailure(
-            failure ->
-                attempt.request().id() == null
-                    && failure instanceof CloudException cloud
-                    && Set.of("SubscriptionNotFound", "InvalidSubscriptionId")
-                        .contains(cloud.failure().code()))
+        .onFailure(failure ->
+            attempt.request().id() == null
+                && failure instanceof CloudException cloud
+                && Set.of("SubscriptionNotFound", "InvalidSubscriptionId")
+                    .contains(cloud.failure().code()))
         .recoverWithUni(left);
   }
 
   private static AksParams.Resource applied(PartTry attempt, String id) {
     return AksParams.read(attempt.request().parameters(), AksParams.Resource.class)
-        .orElseGet(
-            () ->
-                new AksParams.Resource(
-                    id,
-                    Mapper.json().createObjectNode(),
-                    Policy.MANAGE,
-                    false,
-                    false,
-                    "",
-                    "",
-                    null,
-                    null));
+        .orElseGet(() ->
+            new AksParams.Resource(
+                id,
+                Mapper.json().createObjectNode(),
+                Policy.MANAGE,
+                false,
+                false,
+                "",
+                "",
+                null,
+                null));
   }
 
   @Override
@@ -295,10 +284,8 @@ abstract class EmbeddedDriver implements PartDriver {
     }
     return calls
         .get(attempt.account(), type, id)
-        .flatMap(
-            found ->
-                owns(attempt, wanted, found)
-                    .flatMap(own -> own ? contents(attempt, id, found) : left));
+        .flatMap(found ->
+            owns(attempt, wanted, found).flatMap(own -> own ? contents(attempt, id, found) : left));
   }
 
   /** What goes with a resource of this owner, or keeps it. */
@@ -340,16 +327,15 @@ abstract class EmbeddedDriver implements PartDriver {
 
   private Uni<Sighting> observe(PartWatchRequest part) {
     return readOperation(part)
-        .flatMap(
-            operation -> {
-              String status = operation.path("status").asText(SUCCEEDED);
-              if (!status.equals(SUCCEEDED) && !FAILED.contains(status)) {
-                return Uni.createFrom().item(Sighting.of(part.id(), Presence.PENDING, Map.of()));
-              }
-              return calls
-                  .find(part.account(), type, part.id())
-                  .map(found -> judge(part, found, operation));
-            });
+        .flatMap(operation -> {
+          String status = operation.path("status").asText(SUCCEEDED);
+          if (!status.equals(SUCCEEDED) && !FAILED.contains(status)) {
+            return Uni.createFrom().item(Sighting.of(part.id(), Presence.PENDING, Map.of()));
+          }
+          return calls
+              .find(part.account(), type, part.id())
+              .map(found -> judge(part, found, operation));
+        });
   }
 
   /**
@@ -363,10 +349,9 @@ abstract class EmbeddedDriver implements PartDriver {
         ? Uni.createFrom().item(none)
         : calls
             .operation(part.account(), address)
-            .onFailure(
-                failure ->
-                    Stream.of(Category.NOT_FOUND, Category.UNAUTHORIZED, Category.INVALID)
-                        .anyMatch(category -> CloudException.is(failure, category)))
+            .onFailure(failure ->
+                Stream.of(Category.NOT_FOUND, Category.UNAUTHORIZED, Category.INVALID)
+                    .anyMatch(category -> CloudException.is(failure, category)))
             .recoverWithItem(none);
   }
 

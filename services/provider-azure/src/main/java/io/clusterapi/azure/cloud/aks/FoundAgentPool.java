@@ -42,9 +42,8 @@ public record FoundAgentPool(JsonNode cluster, ObjectNode profile, List<Member> 
         .valueStream()
         .filter(profile -> profile.path("name").asText().equalsIgnoreCase(AgentPool.nameOf(id)))
         .findFirst()
-        .map(
-            profile ->
-                new FoundAgentPool(cluster.get("properties"), (ObjectNode) profile, List.of()));
+        .map(profile ->
+            new FoundAgentPool(cluster.get("properties"), (ObjectNode) profile, List.of()));
   }
 
   /** With the entries of the pool's list of machines. */
@@ -62,15 +61,14 @@ public record FoundAgentPool(JsonNode cluster, ObjectNode profile, List<Member> 
   private static Optional<Member> readMember(ObjectNode machine) {
     return Optional.of(INSTANCE.matcher(machine.at("/properties/resourceId").asText()))
         .filter(Matcher::matches)
-        .map(
-            id ->
-                new Member(
-                    machine.path("name").asText(),
-                    PoolParts.providerId(
-                        ArmType.SCALE_SET.id(id.group(1), id.group(2), id.group(3)), id.group(4)),
-                    machine.at("/properties/network/ipAddresses").findValuesAsText("ip").stream()
-                        .limit(2)
-                        .toList()));
+        .map(id ->
+            new Member(
+                machine.path("name").asText(),
+                PoolParts.providerId(
+                    ArmType.SCALE_SET.id(id.group(1), id.group(2), id.group(3)), id.group(4)),
+                machine.at("/properties/network/ipAddresses").findValuesAsText("ip").stream()
+                    .limit(2)
+                    .toList()));
   }
 
   boolean belongsTo(String mark) {
@@ -118,10 +116,8 @@ public record FoundAgentPool(JsonNode cluster, ObjectNode profile, List<Member> 
         .path("agentPoolProfiles")
         .valueStream()
         .filter(AgentPool::isSystem)
-        .filter(
-            pool ->
-                pool == profile
-                    || !Set.of("Creating", "Deleting", "Failed").contains(stateOf(pool)))
+        .filter(pool ->
+            pool == profile || !Set.of("Creating", "Deleting", "Failed").contains(stateOf(pool)))
         .map(pool -> pool.path("name").asText())
         .sorted()
         .toList();

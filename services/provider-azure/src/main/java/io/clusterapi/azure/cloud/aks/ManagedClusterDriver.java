@@ -67,26 +67,23 @@ public final class ManagedClusterDriver extends EmbeddedDriver {
     }
     return calls
         .get(attempt.account(), type, wanted.id() + "/upgradeProfiles/default")
-        .map(
-            profile -> {
-              List<String> offered = readOffers(profile, wanted.version());
-              Optional<String> step = UpgradePath.findStep(running, wanted.version(), offered);
-              if (step.isEmpty() && !differs) {
-                throw AzureFailures.exception(
-                    Category.INVALID,
-                    "",
-                    ("spec.version is %s, but the cluster runs %s, and for that version AKS offers %s: choose"
-                            + " a version that AKS offers as an upgrade")
-                        .formatted(
-                            wanted.version(),
-                            running,
-                            offered.isEmpty()
-                                ? "no upgrade"
-                                : "only " + String.join(", ", offered)));
-              }
-              step.ifPresent(version -> properties.put(REQUESTED, version));
-              return body;
-            });
+        .map(profile -> {
+          List<String> offered = readOffers(profile, wanted.version());
+          Optional<String> step = UpgradePath.findStep(running, wanted.version(), offered);
+          if (step.isEmpty() && !differs) {
+            throw AzureFailures.exception(
+                Category.INVALID,
+                "",
+                ("spec.version is %s, but the cluster runs %s, and for that version AKS offers %s: choose"
+                        + " a version that AKS offers as an upgrade")
+                    .formatted(
+                        wanted.version(),
+                        running,
+                        offered.isEmpty() ? "no upgrade" : "only " + String.join(", ", offered)));
+          }
+          step.ifPresent(version -> properties.put(REQUESTED, version));
+          return body;
+        });
   }
 
   /** The versions of an upgrade profile. A preview counts only if it is the declared version. */
@@ -94,10 +91,8 @@ public final class ManagedClusterDriver extends EmbeddedDriver {
     return profile
         .at("/properties/controlPlaneProfile/upgrades")
         .valueStream()
-        .filter(
-            offer ->
-                !offer.path("isPreview").asBoolean()
-                    || offer.path(REQUESTED).asText().equals(declared))
+        .filter(offer ->
+            !offer.path("isPreview").asBoolean() || offer.path(REQUESTED).asText().equals(declared))
         .map(offer -> offer.path(REQUESTED).asText())
         .toList();
   }
@@ -134,16 +129,15 @@ public final class ManagedClusterDriver extends EmbeddedDriver {
     String group = id.replaceFirst("(?i)(/resourceGroups/).*", "$1") + name;
     return calls
         .contents(attempt.account(), group)
-        .map(
-            contents ->
-                Collateral.of(
-                    Stream.concat(
-                            Stream.of(
-                                new CloudResource(
-                                    ArmType.GROUP.part(), group, "the node resource group")),
-                            contents.stream().map(GroupContents::describe))
-                        .toList(),
-                    List.of()));
+        .map(contents ->
+            Collateral.of(
+                Stream.concat(
+                        Stream.of(
+                            new CloudResource(
+                                ArmType.GROUP.part(), group, "the node resource group")),
+                        contents.stream().map(GroupContents::describe))
+                    .toList(),
+                List.of()));
   }
 
   static boolean hasLocalAccounts(ObjectNode found) {

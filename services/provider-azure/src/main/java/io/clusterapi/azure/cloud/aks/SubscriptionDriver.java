@@ -43,9 +43,8 @@ public final class SubscriptionDriver extends LookedUpDriver {
   @Override
   public Uni<List<Sighting>> observe(Account account, List<PartWatchRequest> parts) {
     return read(account)
-        .map(
-            found ->
-                parts.stream().map(part -> Sighting.of(part.id(), Presence.READY, found)).toList());
+        .map(found ->
+            parts.stream().map(part -> Sighting.of(part.id(), Presence.READY, found)).toList());
   }
 
   /** A change of the Secret has it read at once. */

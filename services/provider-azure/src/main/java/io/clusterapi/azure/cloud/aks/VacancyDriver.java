@@ -36,17 +36,15 @@ final class VacancyDriver extends LookedUpDriver {
     String question = attempt.owner().uid() + asked.id();
     return calls
         .find(attempt.account(), asked.type(), asked.id())
-        .map(
-            found -> {
-              if (found == null && !absences.believed(question)) {
-                throw EmbeddedDriver.lookingAgain(asked.id());
-              }
-              absences.found(question);
-              if (found != null && !asked.usesExisting()) {
-                throw EmbeddedDriver.taken(asked.type(), asked.id(), found);
-              }
-              return PartOutcome.ready(
-                  id, Map.of(AksParams.VACANT, Boolean.toString(found == null)));
-            });
+        .map(found -> {
+          if (found == null && !absences.believed(question)) {
+            throw EmbeddedDriver.lookingAgain(asked.id());
+          }
+          absences.found(question);
+          if (found != null && !asked.usesExisting()) {
+            throw EmbeddedDriver.taken(asked.type(), asked.id(), found);
+          }
+          return PartOutcome.ready(id, Map.of(AksParams.VACANT, Boolean.toString(found == null)));
+        });
   }
 }

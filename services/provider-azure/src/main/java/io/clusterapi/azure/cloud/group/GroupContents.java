@@ -57,12 +57,11 @@ public final class GroupContents {
         .matcher(refusal.message())
         .results()
         .filter(found -> !ArmType.key(refused + "/").startsWith(ArmType.key(found.group() + "/")))
-        .map(
-            found ->
-                new Blocker(
-                    found.group(),
-                    creator(found.group(1), found.group(2)),
-                    "to remove this resource, run az resource delete --ids " + found.group()))
+        .map(found ->
+            new Blocker(
+                found.group(),
+                creator(found.group(1), found.group(2)),
+                "to remove this resource, run az resource delete --ids " + found.group()))
         .distinct()
         .toList();
   }

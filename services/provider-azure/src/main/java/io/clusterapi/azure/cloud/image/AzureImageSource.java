@@ -42,13 +42,12 @@ public final class AzureImageSource implements ImageSource {
     String path = query.pinnable() ? image.definition() + "/versions" : image.path();
     return calls
         .images(query.account(), region + path, query.pinnable())
-        .map(
-            all ->
-                query.pinnable()
-                    ? ofVersions(all, lookup)
-                    : all.stream()
-                        .flatMap(one -> describe(image, one, lookup.location()).stream())
-                        .toList())
+        .map(all ->
+            query.pinnable()
+                ? ofVersions(all, lookup)
+                : all.stream()
+                    .flatMap(one -> describe(image, one, lookup.location()).stream())
+                    .toList())
         .map(found -> new Found(image.key(), found));
   }
 
@@ -56,11 +55,9 @@ public final class AzureImageSource implements ImageSource {
     return versions.stream()
         .filter(version -> version.path("name").asText().matches("\\d+(\\.\\d+)*"))
         .sorted(HIGHEST_FIRST)
-        .flatMap(
-            version ->
-                describe(
-                    lookup.image().at(version.path("name").asText()), version, lookup.location())
-                    .stream())
+        .flatMap(version ->
+            describe(lookup.image().at(version.path("name").asText()), version, lookup.location())
+                .stream())
         .toList();
   }
 

@@ -46,10 +46,9 @@ public final class PowerStateDriver extends LookedUpDriver {
     return Multi.createFrom()
         .iterable(parts)
         .onItem()
-        .transformToUniAndConcatenate(
-            part ->
-                read(account, part.id())
-                    .map(state -> Sighting.of(part.id(), Sighting.Presence.READY, state)))
+        .transformToUniAndConcatenate(part ->
+            read(account, part.id())
+                .map(state -> Sighting.of(part.id(), Sighting.Presence.READY, state)))
         .collect()
         .asList();
   }

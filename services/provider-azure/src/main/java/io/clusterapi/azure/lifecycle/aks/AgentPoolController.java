@@ -125,15 +125,13 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
         .plane()
         .refusal(context.cluster(), snapshot)
         .map(Refusal::diagnosis)
-        .or(
-            () ->
-                DeclaredPool.of(stored, adapter, snapshot)
-                    .flatMap(
-                        declared ->
-                            declared
-                                .part(cluster(context), context.request())
-                                .findMistake(declared.owner()))
-                    .map(Diagnosis::of));
+        .or(() ->
+            DeclaredPool.of(stored, adapter, snapshot)
+                .flatMap(declared ->
+                    declared
+                        .part(cluster(context), context.request())
+                        .findMistake(declared.owner()))
+                .map(Diagnosis::of));
   }
 
   @Override
@@ -171,24 +169,22 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
         .flatMap(found -> found.findNeed(parts, adapter))
         .map(why -> new Obstacle("PoolStillNeeded", why, true))
         .or(() -> declared.flatMap(DeclaredPool::owner).flatMap(AgentPoolController::refuseRestart))
-        .or(
-            () ->
-                part(pool, context)
-                    .flatMap(part -> part.findAwaited().or(part::findSkew))
-                    .map(why -> new Obstacle("WaitingForControlPlane", why, false)));
+        .or(() ->
+            part(pool, context)
+                .flatMap(part -> part.findAwaited().or(part::findSkew))
+                .map(why -> new Obstacle("WaitingForControlPlane", why, false)));
   }
 
   private static Optional<Obstacle> refuseRestart(MachinePoolDesired owner) {
     return Optional.of(Groups.RESTARTED_AT_ANNOTATION)
         .filter(owner.getMeta().getAnnotations()::containsKey)
-        .map(
-            key ->
-                new Obstacle(
-                    InfraMachineController.NOT_PERMITTED,
-                    ("AKS does not support a rolling restart of MachinePool %s: remove the annotation %s from"
-                            + " the MachinePool. To replace its Machines, delete them one at a time")
-                        .formatted(owner.getMeta().getName(), key),
-                    true));
+        .map(key ->
+            new Obstacle(
+                InfraMachineController.NOT_PERMITTED,
+                ("AKS does not support a rolling restart of MachinePool %s: remove the annotation %s from"
+                        + " the MachinePool. To replace its Machines, delete them one at a time")
+                    .formatted(owner.getMeta().getName(), key),
+                true));
   }
 
   /** A System pool is kept until the provider has seen its deletion, and another System pool. */
@@ -200,12 +196,10 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
     Optional<String> kept =
         declared
             .filter(_ -> system && !isClusterLeaving(snapshot))
-            .flatMap(
-                found ->
-                    found.isLeaving()
-                        ? found.findNeed(parts, adapter)
-                        : Optional.of(
-                            "Checking that the cluster will still have another System pool"));
+            .flatMap(found ->
+                found.isLeaving()
+                    ? found.findNeed(parts, adapter)
+                    : Optional.of("Checking that the cluster will still have another System pool"));
     return Optional.of(
         new PoolTerms(
             "aks",
@@ -253,11 +247,10 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
             .declaration()
             .parts()
             .findParameter(AksParams.KEY_CLUSTER, "id")
-            .flatMap(
-                id ->
-                    adapter
-                        .resource(pool, snapshot)
-                        .map(resource -> resource.kind().id(id, resource.azureName())))
+            .flatMap(id ->
+                adapter
+                    .resource(pool, snapshot)
+                    .map(resource -> resource.kind().id(id, resource.azureName())))
             .map(id -> parts.suspecting(AgentPool.named(id).toPart()))
             .orElse(parts));
   }
@@ -271,15 +264,12 @@ public final class AgentPoolController<P extends HasMetadata, C extends HasMetad
   protected Optional<Group> group(P pool, Optional<PoolInstancesDesired> request, Parts parts) {
     String sent = AgentPool.of(parts).map(AgentPool::version).orElse("");
     return AgentPoolState.of(parts)
-        .map(
-            state -> {
-              boolean outdated = AgentPool.isNewer(sent, state.version());
-              return new Group(
-                  state.count(),
-                  state.members().stream()
-                      .map(member -> instance(member, state, outdated))
-                      .toList());
-            });
+        .map(state -> {
+          boolean outdated = AgentPool.isNewer(sent, state.version());
+          return new Group(
+              state.count(),
+              state.members().stream().map(member -> instance(member, state, outdated)).toList());
+        });
   }
 
   /** AKS tells no state of a single machine, so its Node alone shows its health. */

@@ -141,10 +141,9 @@ public final class AksClusterController<C extends HasMetadata, P extends HasMeta
         .setDeleting(
             family
                 .findPlane(snapshot)
-                .map(
-                    plane ->
-                        "Waiting for the deletion of %s %s"
-                            .formatted(plane.getKind(), plane.getMetadata().getName()))
+                .map(plane ->
+                    "Waiting for the deletion of %s %s"
+                        .formatted(plane.getKind(), plane.getMetadata().getName()))
                 .orElse(waitingFor));
   }
 

@@ -17,20 +17,18 @@ record AksConditions<T extends HasMetadata>(AksAdapter<T> adapter, T object, Ins
 
   /** The condition shows the first failure, or else the first wait. */
   void set(String type, List<Hindrance> hindrances) {
-    edit(
-        all ->
-            hindrances.stream()
-                .filter(Hindrance::failure)
-                .findFirst()
-                .or(() -> hindrances.stream().findFirst())
-                .map(
-                    first ->
-                        all.isFalse(
-                            type,
-                            first.failure() ? Severity.Error : Severity.Info,
-                            first.reason(),
-                            first.message()))
-                .orElseGet(() -> all.isTrue(type)));
+    edit(all ->
+        hindrances.stream()
+            .filter(Hindrance::failure)
+            .findFirst()
+            .or(() -> hindrances.stream().findFirst())
+            .map(first ->
+                all.isFalse(
+                    type,
+                    first.failure() ? Severity.Error : Severity.Info,
+                    first.reason(),
+                    first.message()))
+            .orElseGet(() -> all.isTrue(type)));
   }
 
   void setUpdating(boolean updating) {
@@ -38,16 +36,15 @@ record AksConditions<T extends HasMetadata>(AksAdapter<T> adapter, T object, Ins
   }
 
   void setTolerated(List<String> fields) {
-    edit(
-        all ->
-            fields.isEmpty()
-                ? all.remove(AS_DECLARED)
-                : all.isFalse(
-                    AS_DECLARED,
-                    Severity.Info,
-                    "Drifted",
-                    "Azure accepted the declared values of these fields, but now reports different values. "
-                        + String.join("; ", fields)));
+    edit(all ->
+        fields.isEmpty()
+            ? all.remove(AS_DECLARED)
+            : all.isFalse(
+                AS_DECLARED,
+                Severity.Info,
+                "Drifted",
+                "Azure accepted the declared values of these fields, but now reports different values. "
+                    + String.join("; ", fields)));
   }
 
   void setRefused(Refusal refusal) {

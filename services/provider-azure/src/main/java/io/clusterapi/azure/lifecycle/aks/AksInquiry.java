@@ -52,14 +52,13 @@ final class AksInquiry {
               snapshot,
               strays)
           .flatMap(pool -> DeclaredPool.of(pool, adapter, snapshot))
-          .ifPresent(
-              pool ->
-                  pools.add(
-                      new AksCheck.Pool(
-                          group,
-                          pool.resource(),
-                          DryRunObjects.request(group, snapshot),
-                          AgentPoolState.of(pool.parts()))));
+          .ifPresent(pool ->
+              pools.add(
+                  new AksCheck.Pool(
+                      group,
+                      pool.resource(),
+                      DryRunObjects.request(group, snapshot),
+                      AgentPoolState.of(pool.parts()))));
     }
     return Optional.of(
         new AksCheck(infrastructure, plane, family.plane().version(found.get()), pools, strays));

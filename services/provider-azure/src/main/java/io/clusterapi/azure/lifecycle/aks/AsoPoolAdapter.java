@@ -38,11 +38,10 @@ final class AsoPoolAdapter implements PoolAdapter<AzureASOManagedMachinePool> {
     AzureASOManagedMachinePoolStatus status = pool.getStatus();
     found
         .providerIds()
-        .ifPresent(
-            ids -> {
-              pool.getSpec().providerIDList = ids;
-              status.replicas = ids.size();
-            });
+        .ifPresent(ids -> {
+          pool.getSpec().providerIDList = ids;
+          status.replicas = ids.size();
+        });
     status.ready = found.providerIds().isPresent();
     status.resources =
         resources(pool).stream()

@@ -30,10 +30,9 @@ record DeclaredPool(HasMetadata object, EmbeddedResource resource, ClusterSnapsh
   static <P extends HasMetadata> List<DeclaredPool> all(
       PoolAdapter<P> adapter, ClusterSnapshot snapshot) {
     return snapshot.all(adapter.type()).stream()
-        .filter(
-            pool ->
-                Marks.hasFinalizer(pool, adapter.finalizer())
-                    && snapshot.memory(pool, Parts.class).isPresent())
+        .filter(pool ->
+            Marks.hasFinalizer(pool, adapter.finalizer())
+                && snapshot.memory(pool, Parts.class).isPresent())
         .flatMap(pool -> of(pool, adapter, snapshot).stream())
         .sorted(
             Comparator.comparing(DeclaredPool::name)
@@ -84,13 +83,12 @@ record DeclaredPool(HasMetadata object, EmbeddedResource resource, ClusterSnapsh
     return AgentPoolState.of(known)
         .map(AgentPoolState::systemPools)
         .filter(names -> !names.isEmpty() && isLeaving())
-        .filter(
-            names ->
-                all(adapter, snapshot).stream()
-                    .filter(DeclaredPool::isLeaving)
-                    .map(DeclaredPool::name)
-                    .toList()
-                    .containsAll(names))
+        .filter(names ->
+            all(adapter, snapshot).stream()
+                .filter(DeclaredPool::isLeaving)
+                .map(DeclaredPool::name)
+                .toList()
+                .containsAll(names))
         .map(_ -> AgentPool.describeLastSystemPool(name()));
   }
 }

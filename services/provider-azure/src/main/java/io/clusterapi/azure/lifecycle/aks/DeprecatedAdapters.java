@@ -97,11 +97,10 @@ public final class DeprecatedAdapters {
       AzureManagedMachinePoolStatus status = pool.getStatus();
       found
           .providerIds()
-          .ifPresent(
-              ids -> {
-                pool.getSpec().providerIDList = ids;
-                status.replicas = ids.size();
-              });
+          .ifPresent(ids -> {
+            pool.getSpec().providerIDList = ids;
+            status.replicas = ids.size();
+          });
       status.ready = found.providerIds().isPresent();
       status.conditions = found.conditions(status.conditions, "AgentPoolsReady", now);
     }

@@ -71,13 +71,12 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
   public Optional<Refusal> refusal(AzureManagedControlPlane plane, ClusterSnapshot snapshot) {
     return Identities.refusal(plane, snapshot)
         .or(() -> refuseToken(plane, snapshot))
-        .or(
-            () ->
-                snapshot
-                    .view(ClusterDesired.class)
-                    .filter(_ -> !InfraContract.isClusterProvisioned(plane))
-                    .flatMap(cluster -> findWrongRange(plane.getSpec().dnsServiceIP, cluster))
-                    .map(found -> new Refusal(V1Beta1Conditions.READY, "InvalidRequest", found)));
+        .or(() ->
+            snapshot
+                .view(ClusterDesired.class)
+                .filter(_ -> !InfraContract.isClusterProvisioned(plane))
+                .flatMap(cluster -> findWrongRange(plane.getSpec().dnsServiceIP, cluster))
+                .map(found -> new Refusal(V1Beta1Conditions.READY, "InvalidRequest", found)));
   }
 
   /** The token in the kubeconfig opens every AKS cluster that the identity may enter. */
@@ -112,18 +111,16 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
                   "specify only one range for Pods and one for Services, or use an AzureASOManagedControlPlane"));
     }
     return Optional.ofNullable(dnsAddress)
-        .filter(
-            address ->
-                services.stream()
-                    .filter(Cidrs::valid)
-                    .noneMatch(range -> Cidrs.contains(range, address + "/32")))
-        .map(
-            address ->
-                Diagnosis.of(
-                        "spec.dnsServiceIP is %s, but the Cluster's Service CIDRs are %s"
-                            .formatted(address, services))
-                    .fix(
-                        "set spec.clusterNetwork.services.cidrBlocks to a range that contains the dnsServiceIP"));
+        .filter(address ->
+            services.stream()
+                .filter(Cidrs::valid)
+                .noneMatch(range -> Cidrs.contains(range, address + "/32")))
+        .map(address ->
+            Diagnosis.of(
+                    "spec.dnsServiceIP is %s, but the Cluster's Service CIDRs are %s"
+                        .formatted(address, services))
+                .fix(
+                    "set spec.clusterNetwork.services.cidrBlocks to a range that contains the dnsServiceIP"));
   }
 
   @Override
@@ -146,14 +143,13 @@ final class DeprecatedPlaneAdapter implements AksPlaneAdapter<AzureManagedContro
         .endpoint()
         .ifPresent(found -> plane.getSpec().controlPlaneEndpoint = AsoAdapters.endpoint(found));
     AksConditions<AzureManagedControlPlane> conditions = new AksConditions<>(this, plane, now);
-    CONDITIONS.forEach(
-        (kind, type) ->
-            conditions.set(
-                type,
-                findings.resources().stream()
-                    .filter(resource -> resource.declared().kind() == kind)
-                    .flatMap(resource -> resource.hindrance().stream())
-                    .toList()));
+    CONDITIONS.forEach((kind, type) ->
+        conditions.set(
+            type,
+            findings.resources().stream()
+                .filter(resource -> resource.declared().kind() == kind)
+                .flatMap(resource -> resource.hindrance().stream())
+                .toList()));
   }
 
   @Override

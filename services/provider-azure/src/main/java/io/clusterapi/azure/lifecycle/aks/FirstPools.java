@@ -55,19 +55,15 @@ public record FirstPools(PoolAdapter<?> adapter) {
   /** Why a pool is too old for a control plane of this minor version. */
   public Optional<String> findLagging(String version, ClusterSnapshot snapshot) {
     return DeclaredPool.all(adapter, snapshot).stream()
-        .flatMap(
-            pool ->
-                AgentPoolState.of(pool.parts())
-                    .map(AgentPoolState::version)
-                    .filter(
-                        running ->
-                            AgentPool.minorsBehind(running, version) > AgentPool.MOST_MINORS_BEHIND)
-                    .map(
-                        running ->
-                            "Agent pool %s runs %s, more than %d minor versions behind %s: raise the version of its MachinePool"
-                                .formatted(
-                                    pool.name(), running, AgentPool.MOST_MINORS_BEHIND, version))
-                    .stream())
+        .flatMap(pool ->
+            AgentPoolState.of(pool.parts())
+                .map(AgentPoolState::version)
+                .filter(running ->
+                    AgentPool.minorsBehind(running, version) > AgentPool.MOST_MINORS_BEHIND)
+                .map(running ->
+                    "Agent pool %s runs %s, more than %d minor versions behind %s: raise the version of its MachinePool"
+                        .formatted(pool.name(), running, AgentPool.MOST_MINORS_BEHIND, version))
+                .stream())
         .findFirst();
   }
 
@@ -79,10 +75,9 @@ public record FirstPools(PoolAdapter<?> adapter) {
     List<String> words = List.of(hindrance.message().split("[^\\w-]+"));
     List<String> names =
         DeclaredPool.all(adapter, snapshot).stream()
-            .filter(
-                pool ->
-                    words.stream()
-                        .anyMatch(pool.resource().spec().path("vmSize").asText()::equalsIgnoreCase))
+            .filter(pool ->
+                words.stream()
+                    .anyMatch(pool.resource().spec().path("vmSize").asText()::equalsIgnoreCase))
             .map(pool -> pool.object().getMetadata().getName())
             .toList();
     return names.isEmpty()

@@ -42,10 +42,9 @@ public record AgentPoolPart(
       cluster.references().document(resource);
       return Optional.of(AgentPool.clusterOf(cluster.references().id(resource)))
           .filter(id -> !id.equalsIgnoreCase(cluster.references().id(parent)))
-          .map(
-              id ->
-                  "%s refers to %s, but must refer to this Cluster's %s"
-                      .formatted(resource.field("spec.owner"), id, parent));
+          .map(id ->
+              "%s refers to %s, but must refer to this Cluster's %s"
+                  .formatted(resource.field("spec.owner"), id, parent));
     } catch (References.Unresolved unknown) {
       return Optional.of(unknown.getMessage()).filter(_ -> unknown.isMistake());
     }
@@ -53,24 +52,18 @@ public record AgentPoolPart(
 
   private Optional<String> findContradiction(MachinePoolDesired owner) {
     return contradiction("orchestratorVersion", bare(owner.getVersion()))
-        .or(
-            () ->
-                contradiction(
-                    "count", isAutoscaled() ? "" : Integer.toString(owner.getReplicas())));
+        .or(() ->
+            contradiction("count", isAutoscaled() ? "" : Integer.toString(owner.getReplicas())));
   }
 
   private Optional<String> contradiction(String field, String wanted) {
     return Optional.of(bare(resource.spec().path(field).asText("")))
         .filter(found -> !found.isEmpty() && !wanted.isEmpty() && !found.equals(wanted))
-        .map(
-            found ->
-                ("%s is %s, but MachinePool %s declares %s: remove this field from the agent pool, so"
-                        + " that the MachinePool's value applies")
-                    .formatted(
-                        resource.field("spec." + field),
-                        found,
-                        request.getMeta().getName(),
-                        wanted));
+        .map(found ->
+            ("%s is %s, but MachinePool %s declares %s: remove this field from the agent pool, so"
+                    + " that the MachinePool's value applies")
+                .formatted(
+                    resource.field("spec." + field), found, request.getMeta().getName(), wanted));
   }
 
   /** Why the pool's part cannot be described yet. */
@@ -82,12 +75,11 @@ public record AgentPoolPart(
         .references()
         .findAwaited(resource)
         .map(why -> "The agent pool is " + why)
-        .or(
-            () ->
-                Optional.of(
-                        "Waiting for the preflight checks of MachinePool "
-                            + request.getMeta().getName())
-                    .filter(_ -> request.getLaunch() == null));
+        .or(() ->
+            Optional.of(
+                    "Waiting for the preflight checks of MachinePool "
+                        + request.getMeta().getName())
+                .filter(_ -> request.getLaunch() == null));
   }
 
   /** Says so if the pool's version is ahead of the running control plane. */
@@ -95,10 +87,9 @@ public record AgentPoolPart(
     return cluster
         .version()
         .filter(running -> AgentPool.isNewer(launchVersion(), running))
-        .map(
-            running ->
-                "The pool cannot use version %s until the control plane, which runs %s, is upgraded"
-                    .formatted(launchVersion(), running));
+        .map(running ->
+            "The pool cannot use version %s until the control plane, which runs %s, is upgraded"
+                .formatted(launchVersion(), running));
   }
 
   /**
@@ -123,10 +114,9 @@ public record AgentPoolPart(
     String own = AgentPoolState.of(known).map(AgentPoolState::version).orElse("");
     return cluster
         .version()
-        .filter(
-            running ->
-                AgentPool.minorsBehind(running, launchVersion()) > 0
-                    && AgentPool.minorsBehind(own, running) >= AgentPool.MOST_MINORS_BEHIND);
+        .filter(running ->
+            AgentPool.minorsBehind(running, launchVersion()) > 0
+                && AgentPool.minorsBehind(own, running) >= AgentPool.MOST_MINORS_BEHIND);
   }
 
   /** Whether the pool has a version ahead that AKS has neither got nor reached. */
@@ -156,11 +146,10 @@ public record AgentPoolPart(
     return AgentPoolState.of(known)
         .map(AgentPoolState::zones)
         .filter(kept -> !wanted.isEmpty() && !kept.equals(wanted))
-        .map(
-            kept ->
-                ("spec.failureDomains of the MachinePool: the value is now %s, but AKS cannot move an"
-                        + " agent pool out of its original zones %s: restore those zones, or create another pool")
-                    .formatted(wanted, kept));
+        .map(kept ->
+            ("spec.failureDomains of the MachinePool: the value is now %s, but AKS cannot move an"
+                    + " agent pool out of its original zones %s: restore those zones, or create another pool")
+                .formatted(wanted, kept));
   }
 
   /** The version that the pool is to run, without v; empty for any. */

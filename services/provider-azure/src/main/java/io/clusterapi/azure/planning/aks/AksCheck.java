@@ -115,11 +115,9 @@ public record AksCheck(
     for (Pool pool : pools) {
       new AgentPoolPart(pool.resource(), cluster(), pool.request(), "")
           .findMistake(Optional.empty())
-          .ifPresent(
-              mistake ->
-                  all.add(
-                      pool.at(pool.resource().field())
-                          .failed(Subjects.MANIFEST, mistake, CORRECT)));
+          .ifPresent(mistake ->
+              all.add(
+                  pool.at(pool.resource().field()).failed(Subjects.MANIFEST, mistake, CORRECT)));
     }
     if (cluster().id().isEmpty()
         && pools.stream().noneMatch(pool -> AgentPool.isSystem(pool.resource().spec()))) {
@@ -147,9 +145,8 @@ public record AksCheck(
       object
           .declaration()
           .resources()
-          .forEach(
-              resource ->
-                  resource.owner().ifPresent(owner -> all.put(object.field(owner.field()), owner)));
+          .forEach(resource ->
+              resource.owner().ifPresent(owner -> all.put(object.field(owner.field()), owner)));
     }
     pools.forEach(
         pool -> pool.resource().references().forEach(link -> all.put(pool.at(link.field()), link)));
@@ -168,16 +165,15 @@ public record AksCheck(
     }
     List<String> declared = declaredIds().toList();
     linksById()
-        .forEach(
-            (field, link) -> {
-              if (!declared.contains(ArmType.key(link.armId()))) {
-                CheckedObject reader =
-                    field.kind().equals(infrastructure.kind()) ? infrastructure : plane;
-                probes.add(
-                    reader.probeExistence(
-                        field, AksParams.armType(link.kind().orElseThrow()), link.armId()));
-              }
-            });
+        .forEach((field, link) -> {
+          if (!declared.contains(ArmType.key(link.armId()))) {
+            CheckedObject reader =
+                field.kind().equals(infrastructure.kind()) ? infrastructure : plane;
+            probes.add(
+                reader.probeExistence(
+                    field, AksParams.armType(link.kind().orElseThrow()), link.armId()));
+          }
+        });
     return probes;
   }
 

@@ -69,17 +69,15 @@ public record AksOffers(Account account, String location) {
     return answer
         .path("values")
         .valueStream()
-        .filter(
-            minor ->
-                minor
-                    .at("/capabilities/supportPlan")
-                    .valueStream()
-                    .anyMatch(one -> one.asText().equalsIgnoreCase(plan)))
-        .flatMap(
-            minor ->
-                Stream.concat(
-                    Stream.of(minor.path("version").asText()),
-                    minor.path("patchVersions").propertyStream().map(Map.Entry::getKey)))
+        .filter(minor ->
+            minor
+                .at("/capabilities/supportPlan")
+                .valueStream()
+                .anyMatch(one -> one.asText().equalsIgnoreCase(plan)))
+        .flatMap(minor ->
+            Stream.concat(
+                Stream.of(minor.path("version").asText()),
+                minor.path("patchVersions").propertyStream().map(Map.Entry::getKey)))
         .toList();
   }
 
@@ -102,14 +100,13 @@ public record AksOffers(Account account, String location) {
         new Question(Subjects.INSTANCE_TYPE, pool.field("spec.vmSize"), "Choose another size");
     return (zones.isEmpty() ? List.of("") : zones)
         .stream()
-            .<Probe<?>>map(
-                zone ->
-                    Probe.answered(
-                        question,
-                        account,
-                        new AksQueries.UseSize(
-                            new Params.Size(location, size, zone, needs, "The size")),
-                        "Found the size " + size + (zone.isEmpty() ? "" : " in zone " + zone)))
+            .<Probe<?>>map(zone ->
+                Probe.answered(
+                    question,
+                    account,
+                    new AksQueries.UseSize(
+                        new Params.Size(location, size, zone, needs, "The size")),
+                    "Found the size " + size + (zone.isEmpty() ? "" : " in zone " + zone)))
             .toList();
   }
 

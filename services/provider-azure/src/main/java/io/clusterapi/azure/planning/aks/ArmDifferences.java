@@ -56,13 +56,12 @@ public final class ArmDifferences {
       wanted
           .propertyStream()
           .filter(field -> !isDropped(field.getKey(), wanted))
-          .forEach(
-              field ->
-                  all.putAll(
-                      compare(
-                          found.path(spelling(found, field.getKey())),
-                          field.getValue(),
-                          below(path, field.getKey()))));
+          .forEach(field ->
+              all.putAll(
+                  compare(
+                      found.path(spelling(found, field.getKey())),
+                      field.getValue(),
+                      below(path, field.getKey()))));
     } else if (!matches(found, wanted, path)) {
       all.put(path, found + " " + wanted);
     }
@@ -87,11 +86,8 @@ public final class ArmDifferences {
       return (found.size() <= wanted.size() || EXTENDED.matcher(path).matches())
           && wanted
               .valueStream()
-              .allMatch(
-                  element ->
-                      found
-                          .valueStream()
-                          .anyMatch(other -> compare(other, element, path).isEmpty()));
+              .allMatch(element ->
+                  found.valueStream().anyMatch(other -> compare(other, element, path).isEmpty()));
     }
     if (found.isMissingNode() || found.isNull()) {
       return Set.of("", "false", "0", "none", "disabled")

@@ -106,14 +106,13 @@ public final class ArmUpdate {
     ObjectNode defaults = Mapper.json().createObjectNode();
     for (String path : removed) {
       JsonPointer pointer = JsonPointer.compile(path);
-      DEFAULTS.forEach(
-          (pattern, value) -> {
-            if (path.matches(pattern)) {
-              defaults
-                  .withObject(pointer.head())
-                  .set(pointer.last().getMatchingProperty(), Mapper.json().valueToTree(value));
-            }
-          });
+      DEFAULTS.forEach((pattern, value) -> {
+        if (path.matches(pattern)) {
+          defaults
+              .withObject(pointer.head())
+              .set(pointer.last().getMatchingProperty(), Mapper.json().valueToTree(value));
+        }
+      });
     }
     return ArmDifferences.apply(found, defaults, removed);
   }
@@ -122,10 +121,9 @@ public final class ArmUpdate {
     if (node instanceof ObjectNode object) {
       object
           .properties()
-          .removeIf(
-              field ->
-                  field.getValue().isNull()
-                      || NOT_WRITTEN.matcher(path + "/" + field.getKey()).matches());
+          .removeIf(field ->
+              field.getValue().isNull()
+                  || NOT_WRITTEN.matcher(path + "/" + field.getKey()).matches());
       object.properties().forEach(field -> strip(field.getValue(), path + "/" + field.getKey()));
     } else {
       node.forEach(element -> strip(element, path));

@@ -35,14 +35,13 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
     return declaration.resources().stream()
         .findAny()
         .map(_ -> CredentialSecret.describe(declaration.login()))
-        .map(
-            source ->
-                Probe.answered(
-                    new Question(
-                        Subjects.CREDENTIALS, loginField(), "Correct the credentials of " + source),
-                    declaration.login(),
-                    new AksQueries.LogIn(),
-                    "Azure accepts the credentials of " + source));
+        .map(source ->
+            Probe.answered(
+                new Question(
+                    Subjects.CREDENTIALS, loginField(), "Correct the credentials of " + source),
+                declaration.login(),
+                new AksQueries.LogIn(),
+                "Azure accepts the credentials of " + source));
   }
 
   CheckedObject loggedIn(Map<Account, Account> accounts) {
@@ -90,13 +89,12 @@ public record CheckedObject(String kind, String name, Declaration declaration) {
             new AksQueries.Find(type, id),
             found ->
                 found
-                        .filter(
-                            other ->
-                                !other
-                                    .path("tags")
-                                    .path(AzureTags.OWNER_UID)
-                                    .asText()
-                                    .equals(declaration.mark()))
+                        .filter(other ->
+                            !other
+                                .path("tags")
+                                .path(AzureTags.OWNER_UID)
+                                .asText()
+                                .equals(declaration.mark()))
                         .isPresent()
                     ? question.failed(id + " exists and does not belong to this object")
                     : question.passed(

@@ -105,13 +105,11 @@ public final class EmbeddedParts {
   private Optional<Hindrance> findOtherSubscription() {
     return Optional.of(declaration.subscriptionOfSecret())
         .filter(named -> !named.equalsIgnoreCase(declaration.subscription()))
-        .map(
-            named ->
-                Hindrance.mistake(
-                    ("%s specifies subscription %s, but the cluster's resources already exist in subscription"
-                            + " %s and cannot be moved: restore the subscription ID in the Secret")
-                        .formatted(
-                            declaration.login().identity(), named, declaration.subscription())));
+        .map(named ->
+            Hindrance.mistake(
+                ("%s specifies subscription %s, but the cluster's resources already exist in subscription"
+                        + " %s and cannot be moved: restore the subscription ID in the Secret")
+                    .formatted(declaration.login().identity(), named, declaration.subscription())));
   }
 
   private Optional<Hindrance> add(EmbeddedResource resource, Optional<ManagedClusterPart> managed) {

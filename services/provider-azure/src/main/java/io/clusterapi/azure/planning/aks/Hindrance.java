@@ -21,15 +21,13 @@ public record Hindrance(String reason, String message, boolean failure) {
   /** The problem of a part, or else the wait for it. */
   static Optional<Hindrance> of(Optional<PartState> part, String awaited) {
     return part.filter(state -> state.message() != null && !"Drifted".equals(state.reason()))
-        .map(
-            state ->
-                new Hindrance(
-                    Objects.requireNonNullElse(state.reason(), "Failed"), state.message(), true))
-        .or(
-            () ->
-                part.filter(PartState::ready).isPresent()
-                    ? Optional.empty()
-                    : Optional.of(waiting("waiting for " + awaited)));
+        .map(state ->
+            new Hindrance(
+                Objects.requireNonNullElse(state.reason(), "Failed"), state.message(), true))
+        .or(() ->
+            part.filter(PartState::ready).isPresent()
+                ? Optional.empty()
+                : Optional.of(waiting("waiting for " + awaited)));
   }
 
   Hindrance about(Object subject) {

@@ -112,11 +112,10 @@ public final class KubeconfigParts {
     return Stream.concat(
             mistakes.stream(),
             secrets.keySet().stream()
-                .flatMap(
-                    name ->
-                        Hindrance.of(parts.part(partKey(name)), "the kubeconfig")
-                            .map(found -> found.about("Secret " + name))
-                            .stream()))
+                .flatMap(name ->
+                    Hindrance.of(parts.part(partKey(name)), "the kubeconfig")
+                        .map(found -> found.about("Secret " + name))
+                        .stream()))
         .toList();
   }
 

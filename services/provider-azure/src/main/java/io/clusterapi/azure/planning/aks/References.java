@@ -88,17 +88,15 @@ public final class References {
   private Entry named(ResourceReference reference) {
     EmbeddedKind kind = reference.kind().orElseThrow();
     return entries.stream()
-        .filter(
-            entry ->
-                entry.resource.kind() == kind && entry.resource.name().equals(reference.name()))
+        .filter(entry ->
+            entry.resource.kind() == kind && entry.resource.name().equals(reference.name()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Unresolved(
-                    ("%s references %s %s, which neither the infrastructure cluster nor the control"
-                            + " plane declares: declare it, or give its armId")
-                        .formatted(reference.field(), kind.kind(), reference.name()),
-                    complete));
+        .orElseThrow(() ->
+            new Unresolved(
+                ("%s references %s %s, which neither the infrastructure cluster nor the control"
+                        + " plane declares: declare it, or give its armId")
+                    .formatted(reference.field(), kind.kind(), reference.name()),
+                complete));
   }
 
   /**
@@ -112,15 +110,11 @@ public final class References {
               .map(ArmType::key)
               .collect(Collectors.toSet());
       return entries.stream()
-          .filter(
-              entry ->
-                  findId(entry).filter(id -> needed.contains(ArmType.key(id))).isPresent()
-                      || precedesCluster(entry, resource))
-          .filter(
-              entry ->
-                  findPart(entry)
-                      .filter(part -> AksParams.isTrue(part, AksParams.WORKED))
-                      .isEmpty())
+          .filter(entry ->
+              findId(entry).filter(id -> needed.contains(ArmType.key(id))).isPresent()
+                  || precedesCluster(entry, resource))
+          .filter(entry ->
+              findPart(entry).filter(part -> AksParams.isTrue(part, AksParams.WORKED)).isEmpty())
           .map(entry -> "waiting for " + entry.resource)
           .findFirst();
     } catch (Unresolved unknown) {
@@ -152,12 +146,11 @@ public final class References {
     return resource
         .owner()
         .map(this::id)
-        .flatMap(
-            parent ->
-                own.resources().stream()
-                    .map(other -> new Entry(other, own))
-                    .filter(entry -> findId(entry).filter(parent::equalsIgnoreCase).isPresent())
-                    .findFirst())
+        .flatMap(parent ->
+            own.resources().stream()
+                .map(other -> new Entry(other, own))
+                .filter(entry -> findId(entry).filter(parent::equalsIgnoreCase).isPresent())
+                .findFirst())
         .flatMap(this::findPart);
   }
 

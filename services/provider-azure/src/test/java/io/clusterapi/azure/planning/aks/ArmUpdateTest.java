@@ -17,17 +17,17 @@ class ArmUpdateTest {
       delimiter = '|',
       textBlock =
           """
-      {id: /resourcegroups/A, more: 1} | {id: /resourceGroups/a} |
-      {location: westeurope} | {location: West Europe} |
-      {} | {a: [], b: {enabled: false}, mode: Disabled} |
-      {at: "2030-01-01T00:00:00Z"} | {at: "2030-01-01T00:00:00.000Z"} |
-      {noProxy: [b, c, a]} | {noProxy: [a, b]} |
-      {addons: {azurePolicy: {x: 1}}} | {addons: {azurepolicy: {x: 1.0}}} |
-      {ranges: [a, b]} | {ranges: [a]} | /ranges
-      {tags: {a: X}} | {tags: {a: x, b: "false"}} | /tags/a /tags/b
-      {userAssignedIdentities: {a: {}}} | {userAssignedIdentities: {b: {}}} | /userAssignedIdentities/b
-      {enabled: true} | {enabled: false} | /enabled
-      """)
+          {id: /resourcegroups/A, more: 1} | {id: /resourceGroups/a} |
+          {location: westeurope} | {location: West Europe} |
+          {} | {a: [], b: {enabled: false}, mode: Disabled} |
+          {at: "2030-01-01T00:00:00Z"} | {at: "2030-01-01T00:00:00.000Z"} |
+          {noProxy: [b, c, a]} | {noProxy: [a, b]} |
+          {addons: {azurePolicy: {x: 1}}} | {addons: {azurepolicy: {x: 1.0}}} |
+          {ranges: [a, b]} | {ranges: [a]} | /ranges
+          {tags: {a: X}} | {tags: {a: x, b: "false"}} | /tags/a /tags/b
+          {userAssignedIdentities: {a: {}}} | {userAssignedIdentities: {b: {}}} | /userAssignedIdentities/b
+          {enabled: true} | {enabled: false} | /enabled
+          """)
   void onlyDeclaredValuesDifferAndAWriteEndsTheDifferences(
       String found, String wanted, String paths) {
     assertThat(String.join(" ", ArmDifferences.between(yaml(found), yaml(wanted))))

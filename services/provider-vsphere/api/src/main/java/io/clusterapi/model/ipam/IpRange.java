@@ -14,14 +14,11 @@ public record IpRange(BigInteger first, BigInteger last, int bits) {
     }
     String[] ends = text.split("-", 2);
     return Ip.parse(ends[0])
-        .flatMap(
-            first ->
-                Ip.parse(ends[ends.length - 1])
-                    .filter(
-                        last ->
-                            last.bits() == first.bits()
-                                && last.value().compareTo(first.value()) >= 0)
-                    .map(last -> new IpRange(first.value(), last.value(), first.bits())));
+        .flatMap(first ->
+            Ip.parse(ends[ends.length - 1])
+                .filter(last ->
+                    last.bits() == first.bits() && last.value().compareTo(first.value()) >= 0)
+                .map(last -> new IpRange(first.value(), last.value(), first.bits())));
   }
 
   public static IpRange of(Ip ip) {

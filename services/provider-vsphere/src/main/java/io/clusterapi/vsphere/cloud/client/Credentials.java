@@ -83,14 +83,13 @@ public interface Credentials {
       VCenterAccount account, SecretValues secrets, String secret, VSphereSettings settings) {
     return secrets
         .read(settings.identityNamespace(), secret, "username", "password")
-        .invoke(
-            values ->
-                checkServer(
-                    account,
-                    settings,
-                    values.text("servers").orElse(settings.servers()),
-                    "the account of the VSphereClusterIdentity",
-                    "the key servers of Secret " + settings.identityNamespace() + "/" + secret))
+        .invoke(values ->
+            checkServer(
+                account,
+                settings,
+                values.text("servers").orElse(settings.servers()),
+                "the account of the VSphereClusterIdentity",
+                "the key servers of Secret " + settings.identityNamespace() + "/" + secret))
         .map(Credentials::login);
   }
 

@@ -44,9 +44,8 @@ final class Passwords {
   Uni<String> logIn(Function<Login, Uni<String>> send) {
     return credentials
         .of(account)
-        .flatMap(
-            login ->
-                kept.logins().call(credential(login), () -> send.apply(login), Passwords::refusal));
+        .flatMap(login ->
+            kept.logins().call(credential(login), () -> send.apply(login), Passwords::refusal));
   }
 
   private Credential credential(Login login) {

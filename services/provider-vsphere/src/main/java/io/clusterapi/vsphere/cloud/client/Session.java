@@ -48,21 +48,19 @@ final class Session {
   <R> Uni<R> with(Function<String, Uni<R>> call) {
     return password
         .get()
-        .flatMap(
-            digest -> {
-              Attempt used = current(digest);
-              return used.key
-                  .flatMap(key -> call.apply(key))
-                  .onFailure(this::isLost)
-                  .recoverWithUni(
-                      () -> {
-                        forget(used);
-                        return password
-                            .get()
-                            .flatMap(now -> current(now).key)
-                            .flatMap(key -> call.apply(key));
-                      });
-            });
+        .flatMap(digest -> {
+          Attempt used = current(digest);
+          return used.key
+              .flatMap(key -> call.apply(key))
+              .onFailure(this::isLost)
+              .recoverWithUni(() -> {
+                forget(used);
+                return password
+                    .get()
+                    .flatMap(now -> current(now).key)
+                    .flatMap(key -> call.apply(key));
+              });
+        });
   }
 
   private boolean isLost(Throwable failure) {

@@ -64,62 +64,55 @@ final class VCenter {
   /** The vCenter and the user of the session. Only a login takes a call. */
   Uni<AccountIdentity> identify() {
     return soap.with(_ -> passwords.credential())
-        .map(
-            login ->
-                AccountIdentity.ofLogin(
-                    "vCenter " + instanceUuid.get() + AccountIdentity.at(address), login));
+        .map(login ->
+            AccountIdentity.ofLogin(
+                "vCenter " + instanceUuid.get() + AccountIdentity.at(address), login));
   }
 
   /** Calls a method of an object, in the session. */
   Uni<XmlNode> call(String method, ManagedObject self, Xml arguments) {
     String id = "capi-%016x".formatted(ThreadLocalRandom.current().nextLong());
     String envelope = arguments.envelope(method, self, id);
-    return soap.with(
-        cookie ->
-            send(envelope, cookie, arguments.version())
-                .map(VCenter::result)
-                .onFailure(VimFault.class)
-                .transform(fault -> fault.withId("opID", id)));
+    return soap.with(cookie ->
+        send(envelope, cookie, arguments.version())
+            .map(VCenter::result)
+            .onFailure(VimFault.class)
+            .transform(fault -> fault.withId("opID", id)));
   }
 
   /** For each privilege, whether the session has it on the object. */
   Uni<XmlNode> hasPrivileges(ManagedObject object, List<String> privileges) {
-    return soap.with(
-        cookie -> {
-          Xml arguments = new Xml().reference("entity", object).text("sessionId", sessionKey);
-          privileges.forEach(privilege -> arguments.text("privId", privilege));
-          return send(
-                  arguments.envelope("HasPrivilegeOnEntity", ManagedObject.AUTHORIZATION), cookie)
-              .map(VCenter::result);
-        });
+    return soap.with(cookie -> {
+      Xml arguments = new Xml().reference("entity", object).text("sessionId", sessionKey);
+      privileges.forEach(privilege -> arguments.text("privId", privilege));
+      return send(arguments.envelope("HasPrivilegeOnEntity", ManagedObject.AUTHORIZATION), cookie)
+          .map(VCenter::result);
+    });
   }
 
   /** Calls a method of the storage policy service, in the same session. */
   Uni<XmlNode> policyCall(String method, ManagedObject self, Xml arguments) {
-    return soap.with(
-        cookie -> {
-          String key = cookie.substring(cookie.indexOf('=') + 1).replace("\"", "");
-          return http.send(
-                  HttpMethod.POST,
-                  "/pbm",
-                  Map.of("Content-Type", XML, "SOAPAction", POLICY_VERSION, "Cookie", cookie),
-                  arguments.policyEnvelope(method, self, key))
-              .map(VCenter::result);
-        });
+    return soap.with(cookie -> {
+      String key = cookie.substring(cookie.indexOf('=') + 1).replace("\"", "");
+      return http.send(
+              HttpMethod.POST,
+              "/pbm",
+              Map.of("Content-Type", XML, "SOAPAction", POLICY_VERSION, "Cookie", cookie),
+              arguments.policyEnvelope(method, self, key))
+          .map(VCenter::result);
+    });
   }
 
   /** The description of vCenter's API; needs no session. */
   Uni<XmlNode> about() {
     return send(new Xml().envelope("RetrieveServiceContent", ManagedObject.SERVICE), "")
         .map(VCenter::result)
-        .map(
-            body ->
-                body.child("returnval")
-                    .flatMap(content -> content.child("about"))
-                    .orElseThrow(
-                        () ->
-                            new IllegalArgumentException(
-                                "the response contains no information about vCenter")));
+        .map(body ->
+            body.child("returnval")
+                .flatMap(content -> content.child("about"))
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        "the response contains no information about vCenter")));
   }
 
   /**
@@ -128,16 +121,15 @@ final class VCenter {
    * @param json body of a POST; empty for a GET
    */
   Uni<JsonNode> rest(String path, String json) {
-    return rest.with(
-            key ->
-                http.send(
-                        json.isEmpty() ? HttpMethod.GET : HttpMethod.POST,
-                        REST + path,
-                        json.isEmpty()
-                            ? Map.of(REST_SESSION, key)
-                            : Map.of(REST_SESSION, key, "Content-Type", "application/json"),
-                        json)
-                    .invoke(VCenter::refuse))
+    return rest.with(key ->
+            http.send(
+                    json.isEmpty() ? HttpMethod.GET : HttpMethod.POST,
+                    REST + path,
+                    json.isEmpty()
+                        ? Map.of(REST_SESSION, key)
+                        : Map.of(REST_SESSION, key, "Content-Type", "application/json"),
+                    json)
+                .invoke(VCenter::refuse))
         .map(answer -> json(answer.body().toString()));
   }
 
@@ -182,18 +174,15 @@ final class VCenter {
                 .text("password", login.password())
                 .envelope("Login", ManagedObject.SESSIONS),
             "")
-        .map(
-            answer -> {
-              sessionKey = result(answer).at("returnval.key");
-              return answer.response().headers().getAll("Set-Cookie").stream()
-                  .filter(cookie -> cookie.startsWith(COOKIE + "="))
-                  .map(cookie -> cookie.split(";", 2)[0])
-                  .findFirst()
-                  .orElseThrow(
-                      () ->
-                          new VimFault(
-                              "", 200, "vCenter accepted the login but returned no session"));
-            });
+        .map(answer -> {
+          sessionKey = result(answer).at("returnval.key");
+          return answer.response().headers().getAll("Set-Cookie").stream()
+              .filter(cookie -> cookie.startsWith(COOKIE + "="))
+              .map(cookie -> cookie.split(";", 2)[0])
+              .findFirst()
+              .orElseThrow(() ->
+                  new VimFault("", 200, "vCenter accepted the login but returned no session"));
+        });
   }
 
   private Uni<String> restLogin() {
@@ -205,18 +194,17 @@ final class VCenter {
     String basic = Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
     return http.send(
             HttpMethod.POST, REST + "session", Map.of("Authorization", "Basic " + basic), "")
-        .map(
-            answer -> {
-              String body = answer.body().toString();
-              String key = body.replaceAll("(?s).*\"value\"\\s*:\\s*\"([^\"]+)\".*", "$1");
-              if (answer.code() != 200 || key.equals(body)) {
-                throw new VimFault(
-                    answer.code() == 401 ? "InvalidLogin" : "",
-                    answer.code(),
-                    "vCenter's tagging API rejected the login");
-              }
-              return key;
-            });
+        .map(answer -> {
+          String body = answer.body().toString();
+          String key = body.replaceAll("(?s).*\"value\"\\s*:\\s*\"([^\"]+)\".*", "$1");
+          if (answer.code() != 200 || key.equals(body)) {
+            throw new VimFault(
+                answer.code() == 401 ? "InvalidLogin" : "",
+                answer.code(),
+                "vCenter's tagging API rejected the login");
+          }
+          return key;
+        });
   }
 
   /**

@@ -92,15 +92,11 @@ public final class VSphereCalls implements AutoCloseable {
       String what) {
     return call(account, callClass, method, self, arguments, what)
         .map(answer -> answer.child("returnval").orElseThrow().reference())
-        .flatMap(
-            task ->
-                limited
-                    .withoutSlots()
-                    .call(
-                        account,
-                        READ,
-                        method + " " + what,
-                        () -> vcenters.tasks(account).ended(task)));
+        .flatMap(task ->
+            limited
+                .withoutSlots()
+                .call(
+                    account, READ, method + " " + what, () -> vcenters.tasks(account).ended(task)));
   }
 
   /** The description of vCenter's API. Fails when vCenter is unreachable or refuses the login. */
@@ -111,13 +107,12 @@ public final class VSphereCalls implements AutoCloseable {
         () ->
             vcenter(account)
                 .about()
-                .call(
-                    _ ->
-                        vcenter(account)
-                            .call(
-                                "FindByInventoryPath",
-                                ManagedObject.SEARCH,
-                                new Xml().text("inventoryPath", "/"))));
+                .call(_ ->
+                    vcenter(account)
+                        .call(
+                            "FindByInventoryPath",
+                            ManagedObject.SEARCH,
+                            new Xml().text("inventoryPath", "/"))));
   }
 
   Uni<AccountIdentity> identify(Account account) {
@@ -137,12 +132,11 @@ public final class VSphereCalls implements AutoCloseable {
             "HasPrivilegeOnEntity " + object,
             () -> vcenter(account).hasPrivileges(object, privileges))
         .map(answer -> answer.all("returnval"))
-        .map(
-            held ->
-                IntStream.range(0, privileges.size())
-                    .filter(i -> !held.get(i).text().equals("true"))
-                    .mapToObj(privileges::get)
-                    .toList());
+        .map(held ->
+            IntStream.range(0, privileges.size())
+                .filter(i -> !held.get(i).text().equals("true"))
+                .mapToObj(privileges::get)
+                .toList());
   }
 
   /** The name with which the account logs in. */

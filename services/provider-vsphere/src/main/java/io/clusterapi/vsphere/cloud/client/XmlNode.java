@@ -114,12 +114,10 @@ public record XmlNode(
         isReference,
         text,
         children.stream()
-            .map(
-                child ->
-                    child.name.equals(childName)
-                        ? new XmlNode(
-                            childName, child.type, child.isReference, childText, List.of())
-                        : child)
+            .map(child ->
+                child.name.equals(childName)
+                    ? new XmlNode(childName, child.type, child.isReference, childText, List.of())
+                    : child)
             .toList());
   }
 

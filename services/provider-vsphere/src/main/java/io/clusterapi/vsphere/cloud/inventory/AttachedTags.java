@@ -27,26 +27,23 @@ final class AttachedTags {
   Uni<Optional<ManagedObject>> without(Params.Tag wanted, List<ManagedObject> objects) {
     return calls
         .attachedTags(account, objects)
-        .flatMap(
-            found -> {
-              Map<String, Set<String>> byObject = new HashMap<>();
-              Set<String> all = new LinkedHashSet<>();
-              for (JsonNode object : found) {
-                Set<String> ids = new LinkedHashSet<>();
-                object.path("tag_ids").forEach(id -> ids.add(id.asText()));
-                byObject.put(object.path("object_id").path("id").asText(), ids);
-                all.addAll(ids);
-              }
-              return named(wanted, all)
-                  .map(
-                      named ->
-                          objects.stream()
-                              .filter(
-                                  object ->
-                                      byObject.getOrDefault(object.id(), Set.of()).stream()
-                                          .noneMatch(named::contains))
-                              .findFirst());
-            });
+        .flatMap(found -> {
+          Map<String, Set<String>> byObject = new HashMap<>();
+          Set<String> all = new LinkedHashSet<>();
+          for (JsonNode object : found) {
+            Set<String> ids = new LinkedHashSet<>();
+            object.path("tag_ids").forEach(id -> ids.add(id.asText()));
+            byObject.put(object.path("object_id").path("id").asText(), ids);
+            all.addAll(ids);
+          }
+          return named(wanted, all)
+              .map(named ->
+                  objects.stream()
+                      .filter(object ->
+                          byObject.getOrDefault(object.id(), Set.of()).stream()
+                              .noneMatch(named::contains))
+                      .findFirst());
+        });
   }
 
   /** Those of the tags that have the wanted name and category. */
@@ -54,16 +51,14 @@ final class AttachedTags {
     Uni<Set<String>> named = Uni.createFrom().item(new LinkedHashSet<>());
     for (String id : ids) {
       named =
-          named.flatMap(
-              found ->
-                  isNamed(wanted, id)
-                      .map(
-                          so -> {
-                            if (so) {
-                              found.add(id);
-                            }
-                            return found;
-                          }));
+          named.flatMap(found ->
+              isNamed(wanted, id)
+                  .map(so -> {
+                    if (so) {
+                      found.add(id);
+                    }
+                    return found;
+                  }));
     }
     return named;
   }
@@ -71,12 +66,11 @@ final class AttachedTags {
   private Uni<Boolean> isNamed(Params.Tag wanted, String id) {
     return calls
         .described(account, "tag", id)
-        .flatMap(
-            tag ->
-                tag.path("name").asText().equals(wanted.name())
-                    ? calls
-                        .described(account, "category", tag.path("category_id").asText())
-                        .map(category -> category.path("name").asText().equals(wanted.category()))
-                    : Uni.createFrom().item(false));
+        .flatMap(tag ->
+            tag.path("name").asText().equals(wanted.name())
+                ? calls
+                    .described(account, "category", tag.path("category_id").asText())
+                    .map(category -> category.path("name").asText().equals(wanted.category()))
+                : Uni.createFrom().item(false));
   }
 }

@@ -85,22 +85,19 @@ public final class Finder {
       return Uni.createFrom().item(before.get());
     }
     return referred(account, kind, name)
-        .flatMap(
-            found ->
-                found.isEmpty() && !isPattern(name)
-                    ? atPaths(account, kind, paths(kind, datacenter, name))
-                    : Uni.createFrom().item(found))
-        .flatMap(
-            found ->
-                found.isEmpty()
-                    ? search(account, kind, datacenter, name)
-                    : Uni.createFrom().item(found))
-        .invoke(
-            found -> {
-              if (!found.isEmpty()) {
-                known.put(account, key, found);
-              }
-            });
+        .flatMap(found ->
+            found.isEmpty() && !isPattern(name)
+                ? atPaths(account, kind, paths(kind, datacenter, name))
+                : Uni.createFrom().item(found))
+        .flatMap(found ->
+            found.isEmpty()
+                ? search(account, kind, datacenter, name)
+                : Uni.createFrom().item(found))
+        .invoke(found -> {
+          if (!found.isEmpty()) {
+            known.put(account, key, found);
+          }
+        });
   }
 
   /** Explains why a name matches no object or several. */
@@ -159,9 +156,8 @@ public final class Finder {
     }
     return calls
         .properties(account, List.of(object), List.of(Properties.NAME))
-        .map(
-            present ->
-                present.stream().map(one -> new Found(one.text(Properties.NAME), object)).toList())
+        .map(present ->
+            present.stream().map(one -> new Found(one.text(Properties.NAME), object)).toList())
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .recoverWithItem(List.of());
   }
@@ -193,10 +189,8 @@ public final class Finder {
   private Uni<List<Found>> at(Account account, InventoryKind kind, String path) {
     return calls
         .byPath(account, path)
-        .map(
-            found ->
-                found.filter(kind::includes).map(object -> new Found(path, object)).stream()
-                    .toList());
+        .map(found ->
+            found.filter(kind::includes).map(object -> new Found(path, object)).stream().toList());
   }
 
   private Uni<List<Found>> search(
@@ -207,11 +201,10 @@ public final class Finder {
         one -> spellings(kind, root, one.path(), name).anyMatch(wanted.asMatchPredicate());
     return below(account, root)
         .map(all -> all.stream().filter(one -> kind.includes(one.object())).toList())
-        .map(
-            all ->
-                all.stream()
-                    .filter(all.stream().anyMatch(named) ? named : one -> one.hasReference(name))
-                    .toList());
+        .map(all ->
+            all.stream()
+                .filter(all.stream().anyMatch(named) ? named : one -> one.hasReference(name))
+                .toList());
   }
 
   /** An object's path in the form of the name that is searched for. */
@@ -251,13 +244,12 @@ public final class Finder {
             (root.isEmpty()
                     ? Uni.createFrom().item(Optional.of(ROOT))
                     : calls.byPath(account, root))
-                .flatMap(
-                    folder ->
-                        folder.isEmpty()
-                            ? Uni.createFrom().item(List.<Found>of())
-                            : calls
-                                .below(account, folder.get())
-                                .map(all -> withPaths(root, folder.get(), all)))
+                .flatMap(folder ->
+                    folder.isEmpty()
+                        ? Uni.createFrom().item(List.<Found>of())
+                        : calls
+                            .below(account, folder.get())
+                            .map(all -> withPaths(root, folder.get(), all)))
                 .onTermination()
                 .invoke(() -> searches.remove(key))
                 .plug(SharedAnswer::of));

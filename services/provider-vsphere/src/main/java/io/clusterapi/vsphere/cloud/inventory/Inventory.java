@@ -59,28 +59,26 @@ public final class Inventory {
   public Uni<Placement> placement(Account account, Params.Machine machine) {
     Params.Placement wanted = machine.placement();
     return datacenter(account, wanted.datacenter())
-        .flatMap(
-            center ->
-                Uni.combine()
-                    .all()
-                    .unis(
-                        template(account, center, machine.source()),
-                        folder(account, center, wanted.folder()),
-                        pool(account, center, wanted),
-                        optional(account, center, wanted.datastore()),
-                        networks(account, center, machine.devices()))
-                    .asTuple())
-        .map(
-            found ->
-                new Placement(
-                    found.getItem1().object(),
-                    snapshot(found.getItem1(), machine.source()),
-                    found.getItem2(),
-                    found.getItem3(),
-                    found.getItem4(),
-                    Optional.empty(),
-                    found.getItem5(),
-                    found.getItem1().list(DEVICES)));
+        .flatMap(center ->
+            Uni.combine()
+                .all()
+                .unis(
+                    template(account, center, machine.source()),
+                    folder(account, center, wanted.folder()),
+                    pool(account, center, wanted),
+                    optional(account, center, wanted.datastore()),
+                    networks(account, center, machine.devices()))
+                .asTuple())
+        .map(found ->
+            new Placement(
+                found.getItem1().object(),
+                snapshot(found.getItem1(), machine.source()),
+                found.getItem2(),
+                found.getItem3(),
+                found.getItem4(),
+                Optional.empty(),
+                found.getItem5(),
+                found.getItem1().list(DEVICES)));
   }
 
   /** Inventory path of the datacenter; an empty name or {@code *} stands for the only one. */
@@ -97,32 +95,28 @@ public final class Inventory {
 
   Uni<Boolean> hasTemplate(Account account, String center, String name) {
     return byUuid(account, name)
-        .flatMap(
-            one ->
-                one.isPresent()
-                    ? Uni.createFrom().item(true)
-                    : find(account, InventoryKind.TEMPLATE, center, name)
-                        .map(all -> !all.isEmpty()));
+        .flatMap(one ->
+            one.isPresent()
+                ? Uni.createFrom().item(true)
+                : find(account, InventoryKind.TEMPLATE, center, name).map(all -> !all.isEmpty()));
   }
 
   public Uni<Properties> template(Account account, String center, Params.Source source) {
     String name = source.template();
     Uni<ManagedObject> found =
         byUuid(account, name)
-            .flatMap(
-                one ->
-                    one.isPresent()
-                        ? Uni.createFrom().item(one.get())
-                        : object(account, InventoryKind.TEMPLATE, center, name, "spec.template"));
+            .flatMap(one ->
+                one.isPresent()
+                    ? Uni.createFrom().item(one.get())
+                    : object(account, InventoryKind.TEMPLATE, center, name, "spec.template"));
     return found
-        .flatMap(
-            template ->
-                calls.properties(
-                    account,
-                    List.of(template),
-                    source.snapshot() == null
-                        ? List.of(CURRENT, DEVICES)
-                        : List.of(CURRENT, DEVICES, SNAPSHOTS)))
+        .flatMap(template ->
+            calls.properties(
+                account,
+                List.of(template),
+                source.snapshot() == null
+                    ? List.of(CURRENT, DEVICES)
+                    : List.of(CURRENT, DEVICES, SNAPSHOTS)))
         .map(all -> all.getFirst());
   }
 
@@ -134,25 +128,22 @@ public final class Inventory {
     Comparator<String> order = Alternatives.nearestTo(wanted.replaceFirst(".*/", ""));
     return finder
         .find(account, InventoryKind.TEMPLATE, center, "*")
-        .map(
-            all ->
-                all.stream()
-                    .sorted(Comparator.comparing(Finder.Found::name, order))
-                    .limit(MOST_CANDIDATES)
-                    .map(Finder.Found::object)
-                    .toList())
-        .flatMap(
-            objects ->
-                objects.isEmpty()
-                    ? Uni.createFrom().item(List.<Properties>of())
-                    : calls.properties(account, objects, List.of(Properties.NAME, IS_TEMPLATE)))
-        .map(
-            all ->
-                all.stream()
-                    .filter(one -> one.text(IS_TEMPLATE).equals("true"))
-                    .map(one -> one.text(Properties.NAME))
-                    .sorted(order)
-                    .toList());
+        .map(all ->
+            all.stream()
+                .sorted(Comparator.comparing(Finder.Found::name, order))
+                .limit(MOST_CANDIDATES)
+                .map(Finder.Found::object)
+                .toList())
+        .flatMap(objects ->
+            objects.isEmpty()
+                ? Uni.createFrom().item(List.<Properties>of())
+                : calls.properties(account, objects, List.of(Properties.NAME, IS_TEMPLATE)))
+        .map(all ->
+            all.stream()
+                .filter(one -> one.text(IS_TEMPLATE).equals("true"))
+                .map(one -> one.text(Properties.NAME))
+                .sorted(order)
+                .toList());
   }
 
   /**
@@ -173,19 +164,17 @@ public final class Inventory {
             .findFirst()
             .flatMap(one -> one.child("snapshot"))
             .map(XmlNode::reference)
-            .orElseThrow(
-                () ->
-                    CloudException.of(
-                        Category.INVALID,
-                        Diagnosis.at(
-                                "spec.snapshot",
-                                "snapshot %s does not exist; template %s has the snapshots %s"
-                                    .formatted(
-                                        source.snapshot(),
-                                        source.template(),
-                                        all.stream().map(one -> one.at("name")).toList()))
-                            .fixInTemplate(
-                                "specify an existing snapshot, or leave the field out,"))));
+            .orElseThrow(() ->
+                CloudException.of(
+                    Category.INVALID,
+                    Diagnosis.at(
+                            "spec.snapshot",
+                            "snapshot %s does not exist; template %s has the snapshots %s"
+                                .formatted(
+                                    source.snapshot(),
+                                    source.template(),
+                                    all.stream().map(one -> one.at("name")).toList()))
+                        .fixInTemplate("specify an existing snapshot, or leave the field out,"))));
   }
 
   private static void collect(XmlNode snapshot, List<XmlNode> all) {
@@ -205,20 +194,18 @@ public final class Inventory {
     Uni<List<Placement.Network>> all = Uni.createFrom().item(new ArrayList<>());
     for (Params.Device device : devices) {
       all =
-          all.flatMap(
-              found ->
-                  one(
-                          account,
-                          InventoryKind.NETWORK,
-                          center,
-                          device.network(),
-                          "spec.network.devices[].networkName")
-                      .flatMap(object -> network(account, object))
-                      .map(
-                          network -> {
-                            found.add(network);
-                            return found;
-                          }));
+          all.flatMap(found ->
+              one(
+                      account,
+                      InventoryKind.NETWORK,
+                      center,
+                      device.network(),
+                      "spec.network.devices[].networkName")
+                  .flatMap(object -> network(account, object))
+                  .map(network -> {
+                    found.add(network);
+                    return found;
+                  }));
     }
     return all;
   }
@@ -230,10 +217,9 @@ public final class Inventory {
       return calls
           .properties(account, List.of(object), List.of("summary"))
           .map(found -> found.getFirst().value("summary").orElseThrow())
-          .map(
-              summary ->
-                  new Placement.Segment(
-                      summary.at("opaqueNetworkId"), summary.at("opaqueNetworkType")));
+          .map(summary ->
+              new Placement.Segment(
+                  summary.at("opaqueNetworkId"), summary.at("opaqueNetworkType")));
     }
     if (!object.type().equals("DistributedVirtualPortgroup")) {
       return Uni.createFrom().item(new Placement.PortGroup(network.name(), object));
@@ -241,15 +227,14 @@ public final class Inventory {
     return calls
         .properties(account, List.of(object), List.of("key", SWITCH))
         .map(found -> found.getFirst())
-        .flatMap(
-            group ->
-                calls
-                    .properties(
-                        account,
-                        List.of(group.value(SWITCH).orElseThrow().reference()),
-                        List.of("uuid"))
-                    .map(
-                        found -> new Placement.Port(found.getFirst().text("uuid"), group.text("key"))));
+        .flatMap(group ->
+            calls
+                .properties(
+                    account,
+                    List.of(group.value(SWITCH).orElseThrow().reference()),
+                    List.of("uuid"))
+                .map(
+                    found -> new Placement.Port(found.getFirst().text("uuid"), group.text("key"))));
   }
 
   /** Resolves the folder. Upstream's example calls the datacenter's own folder by its name. */
@@ -279,33 +264,30 @@ public final class Inventory {
     InventoryKind kind = InventoryKind.RESOURCE_POOL;
     return finder
         .find(account, kind, center, name)
-        .flatMap(
-            all ->
-                all.isEmpty()
-                    ? Uni.createFrom().item(only(kind, center, name, POOL_FIELD, all).object())
-                    : ofCluster(account, cluster, all)
-                        .flatMap(
-                            own ->
-                                own.isEmpty()
-                                    ? rootPool(account, cluster)
-                                    : Uni.createFrom()
-                                        .item(only(kind, center, name, POOL_FIELD, own).object())));
+        .flatMap(all ->
+            all.isEmpty()
+                ? Uni.createFrom().item(only(kind, center, name, POOL_FIELD, all).object())
+                : ofCluster(account, cluster, all)
+                    .flatMap(own ->
+                        own.isEmpty()
+                            ? rootPool(account, cluster)
+                            : Uni.createFrom()
+                                .item(only(kind, center, name, POOL_FIELD, own).object())));
   }
 
   private Uni<List<Finder.Found>> ofCluster(
       Account account, ManagedObject cluster, List<Finder.Found> pools) {
     return calls
         .properties(account, pools.stream().map(Finder.Found::object).toList(), List.of(OWNER))
-        .map(
-            owners -> {
-              Set<ManagedObject> own = new HashSet<>();
-              for (Properties pool : owners) {
-                if (pool.value(OWNER).map(XmlNode::reference).equals(Optional.of(cluster))) {
-                  own.add(pool.object());
-                }
-              }
-              return pools.stream().filter(pool -> own.contains(pool.object())).toList();
-            });
+        .map(owners -> {
+          Set<ManagedObject> own = new HashSet<>();
+          for (Properties pool : owners) {
+            if (pool.value(OWNER).map(XmlNode::reference).equals(Optional.of(cluster))) {
+              own.add(pool.object());
+            }
+          }
+          return pools.stream().filter(pool -> own.contains(pool.object())).toList();
+        });
   }
 
   private Uni<ManagedObject> rootPool(Account account, ManagedObject cluster) {

@@ -26,9 +26,7 @@ public final class VSphereImageSource implements ImageSource {
     return inventory
         .datacenter(query.account(), query.parameters(String.class))
         .flatMap(center -> inventory.hasTemplate(query.account(), center, name))
-        .map(
-            exists ->
-                new Found(
-                    name, exists ? List.of(new CloudImage(name, name, null, true)) : List.of()));
+        .map(exists ->
+            new Found(name, exists ? List.of(new CloudImage(name, name, null, true)) : List.of()));
   }
 }

@@ -42,59 +42,49 @@ final class ZoneCheck {
   /** The first problem; empty if there is none. Fails when vCenter does not answer. */
   Uni<Optional<Problem>> run() {
     List<Supplier<Uni<Optional<Problem>>>> steps = new ArrayList<>();
-    steps.add(
-        () ->
-            exists(
-                InventoryKind.DATACENTER,
-                zone.datacenter() == null ? "*" : zone.datacenter(),
-                domain("topology.datacenter"),
-                "DatacenterNotFound",
-                found -> datacenter = found));
-    steps.add(
-        () ->
-            exists(
-                InventoryKind.RESOURCE_POOL,
-                zone.resourcePool(),
-                constraint("resourcePool"),
-                "ResourcePoolNotFound",
-                found -> pool = found.object()));
-    steps.add(
-        () ->
-            exists(
-                InventoryKind.FOLDER,
-                zone.folder(),
-                constraint("folder"),
-                "FolderNotFound",
-                _ -> {}));
-    steps.add(
-        () ->
-            exists(
-                InventoryKind.COMPUTE_CLUSTER,
-                zone.computeCluster(),
-                domain("topology.computeCluster"),
-                "ComputeClusterNotFound",
-                found -> cluster = found.object()));
+    steps.add(() ->
+        exists(
+            InventoryKind.DATACENTER,
+            zone.datacenter() == null ? "*" : zone.datacenter(),
+            domain("topology.datacenter"),
+            "DatacenterNotFound",
+            found -> datacenter = found));
+    steps.add(() ->
+        exists(
+            InventoryKind.RESOURCE_POOL,
+            zone.resourcePool(),
+            constraint("resourcePool"),
+            "ResourcePoolNotFound",
+            found -> pool = found.object()));
+    steps.add(() ->
+        exists(
+            InventoryKind.FOLDER, zone.folder(), constraint("folder"), "FolderNotFound", _ -> {}));
+    steps.add(() ->
+        exists(
+            InventoryKind.COMPUTE_CLUSTER,
+            zone.computeCluster(),
+            domain("topology.computeCluster"),
+            "ComputeClusterNotFound",
+            found -> cluster = found.object()));
     steps.add(this::poolOfCluster);
     steps.add(this::rule);
     steps.add(() -> tagged(zone.region(), "region", "RegionMisconfigured"));
     steps.add(() -> tagged(zone.zone(), "zone", "ZoneMisconfigured"));
-    steps.add(
-        () ->
-            exists(
-                InventoryKind.DATASTORE,
-                zone.datastore(),
-                domain("topology.datastore"),
-                "DatastoreNotFound",
-                _ -> {}));
+    steps.add(() ->
+        exists(
+            InventoryKind.DATASTORE,
+            zone.datastore(),
+            domain("topology.datastore"),
+            "DatastoreNotFound",
+            _ -> {}));
     for (Params.Network network : zone.networks()) {
-      steps.add(
-          () ->
-              exists(
-                  InventoryKind.NETWORK,
-                  network.name(),
-                  domain("topology.networks"),
-                  "NetworkNotFound",
-                  _ -> {}));
+      steps.add(() ->
+          exists(
+              InventoryKind.NETWORK,
+              network.name(),
+              domain("topology.networks"),
+              "NetworkNotFound",
+              _ -> {}));
     }
     Uni<Optional<Problem>> all = good();
     for (Supplier<Uni<Optional<Problem>>> step : steps) {
@@ -110,12 +100,11 @@ final class ZoneCheck {
     }
     return calls
         .properties(account, List.of(cluster), List.of("host"))
-        .map(
-            found ->
-                found.stream()
-                    .flatMap(one -> one.list("host").stream())
-                    .map(XmlNode::reference)
-                    .toList());
+        .map(found ->
+            found.stream()
+                .flatMap(one -> one.list("host").stream())
+                .map(XmlNode::reference)
+                .toList());
   }
 
   private static Uni<Optional<Problem>> item(Optional<Problem> problem) {
@@ -150,23 +139,22 @@ final class ZoneCheck {
     String center = datacenter == null ? "" : datacenter.path();
     return inventory
         .find(account, kind, center, name)
-        .map(
-            found -> {
-              if (found.size() == 1) {
-                consumer.accept(found.getFirst());
-                return Optional.empty();
-              }
-              return problem(
-                  reason,
-                  "%s: %s: %s%s",
-                  field,
-                  Finder.problem(kind, center, name, found),
-                  found.isEmpty()
-                      ? "create the missing object in vCenter, or correct the name"
-                      : "use the full path of one of the matches",
-                  // A failure domain cannot be edited.
-                  field.startsWith(domain("")) ? " in a new VSphereFailureDomain" : "");
-            });
+        .map(found -> {
+          if (found.size() == 1) {
+            consumer.accept(found.getFirst());
+            return Optional.empty();
+          }
+          return problem(
+              reason,
+              "%s: %s: %s%s",
+              field,
+              Finder.problem(kind, center, name, found),
+              found.isEmpty()
+                  ? "create the missing object in vCenter, or correct the name"
+                  : "use the full path of one of the matches",
+              // A failure domain cannot be edited.
+              field.startsWith(domain("")) ? " in a new VSphereFailureDomain" : "");
+        });
   }
 
   private Uni<Optional<Problem>> poolOfCluster() {
@@ -175,19 +163,18 @@ final class ZoneCheck {
     }
     return inventory
         .owner(account, pool)
-        .map(
-            owner ->
-                owner.equals(Optional.of(cluster))
-                    ? Optional.empty()
-                    : problem(
-                        "ResourcePoolNotFound",
-                        "%s: %s is not a resource pool of compute cluster %s of"
-                            + " VSphereFailureDomain %s: choose a resource pool of that compute"
-                            + " cluster",
-                        constraint("resourcePool"),
-                        zone.resourcePool(),
-                        zone.computeCluster(),
-                        zone.failureDomain()));
+        .map(owner ->
+            owner.equals(Optional.of(cluster))
+                ? Optional.empty()
+                : problem(
+                    "ResourcePoolNotFound",
+                    "%s: %s is not a resource pool of compute cluster %s of"
+                        + " VSphereFailureDomain %s: choose a resource pool of that compute"
+                        + " cluster",
+                    constraint("resourcePool"),
+                    zone.resourcePool(),
+                    zone.computeCluster(),
+                    zone.failureDomain()));
   }
 
   private Uni<Optional<Problem>> rule() {
@@ -197,30 +184,29 @@ final class ZoneCheck {
     return calls
         .properties(account, List.of(cluster), List.of(ClusterRules.PATH))
         .map(found -> new ClusterRules(found.getFirst()))
-        .map(
-            rules -> {
-              hosts = rules.hosts(zone.hosts().hostGroup());
-              Optional<Boolean> enabled = rules.enabled(zone.hosts());
-              if (hosts.isEmpty() || enabled.isEmpty()) {
-                return problem(
-                    "HostsMisconfigured",
-                    "%s: compute cluster %s has no affinity rule that binds VM group %s to host"
-                        + " group %s, or the host group is empty: create the groups and the rule"
-                        + " in vCenter, and add the hosts",
-                    domain("topology.hosts"),
-                    zone.computeCluster(),
-                    zone.hosts().vmGroup(),
-                    zone.hosts().hostGroup());
-              }
-              return enabled.get()
-                  ? Optional.empty()
-                  : problem(
-                      "HostsAffinityMisconfigured",
-                      "%s: the affinity rule that binds %s to %s is disabled: enable it in vCenter",
-                      domain("topology.hosts"),
-                      zone.hosts().vmGroup(),
-                      zone.hosts().hostGroup());
-            });
+        .map(rules -> {
+          hosts = rules.hosts(zone.hosts().hostGroup());
+          Optional<Boolean> enabled = rules.enabled(zone.hosts());
+          if (hosts.isEmpty() || enabled.isEmpty()) {
+            return problem(
+                "HostsMisconfigured",
+                "%s: compute cluster %s has no affinity rule that binds VM group %s to host"
+                    + " group %s, or the host group is empty: create the groups and the rule"
+                    + " in vCenter, and add the hosts",
+                domain("topology.hosts"),
+                zone.computeCluster(),
+                zone.hosts().vmGroup(),
+                zone.hosts().hostGroup());
+          }
+          return enabled.get()
+              ? Optional.empty()
+              : problem(
+                  "HostsAffinityMisconfigured",
+                  "%s: the affinity rule that binds %s to %s is disabled: enable it in vCenter",
+                  domain("topology.hosts"),
+                  zone.hosts().vmGroup(),
+                  zone.hosts().hostGroup());
+        });
   }
 
   private Uni<Optional<Problem>> tagged(Params.Tag tag, String field, String reason) {
@@ -240,21 +226,19 @@ final class ZoneCheck {
     }
     return new AttachedTags(calls, account)
         .without(tag, objects)
-        .map(
-            without ->
-                without.map(
-                    object ->
-                        new Problem(
-                            reason,
-                            "%s: tag %s of category %s is not attached to %s %s (%s): attach it"
-                                .formatted(
-                                    domain(field),
-                                    tag.name(),
-                                    tag.category(),
-                                    object.type(),
-                                    tag.type().equals("Datacenter")
-                                        ? zone.datacenter()
-                                        : zone.computeCluster(),
-                                    object.id()))));
+        .map(without ->
+            without.map(object ->
+                new Problem(
+                    reason,
+                    "%s: tag %s of category %s is not attached to %s %s (%s): attach it"
+                        .formatted(
+                            domain(field),
+                            tag.name(),
+                            tag.category(),
+                            object.type(),
+                            tag.type().equals("Datacenter")
+                                ? zone.datacenter()
+                                : zone.computeCluster(),
+                            object.id()))));
   }
 }

@@ -49,11 +49,10 @@ public final class ZoneDriver extends LookedUpDriver {
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     return check(attempt.account(), attempt.parameters(Params.Zone.class))
-        .map(
-            seen ->
-                seen.presence() == Presence.READY
-                    ? PartOutcome.ready(id, seen.attributes())
-                    : PartOutcome.pending(id, seen.attributes()));
+        .map(seen ->
+            seen.presence() == Presence.READY
+                ? PartOutcome.ready(id, seen.attributes())
+                : PartOutcome.pending(id, seen.attributes()));
   }
 
   private Uni<Sighting> check(Account account, Params.Zone zone) {

@@ -45,11 +45,10 @@ public final class CloneSpec {
     xml.reference("pool", placement.pool());
     placement
         .storagePolicy()
-        .ifPresent(
-            policy ->
-                xml.open("profile", "VirtualMachineDefinedProfileSpec")
-                    .text("profileId", policy)
-                    .close("profile"));
+        .ifPresent(policy ->
+            xml.open("profile", "VirtualMachineDefinedProfileSpec")
+                .text("profileId", policy)
+                .close("profile"));
     xml.close("location").text("template", false).open("config");
     config(xml, machine, placement, bootstrap);
     ftEncryption(xml, machine.hardware().ftEncryption(), newest);
@@ -106,9 +105,8 @@ public final class CloneSpec {
   }
 
   public static void option(Xml xml, Map<String, String> options) {
-    options.forEach(
-        (key, value) ->
-            xml.open("extraConfig").text("key", key).string("value", value).close("extraConfig"));
+    options.forEach((key, value) ->
+        xml.open("extraConfig").text("key", key).string("value", value).close("extraConfig"));
   }
 
   /**

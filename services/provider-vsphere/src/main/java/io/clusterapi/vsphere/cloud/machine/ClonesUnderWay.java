@@ -61,12 +61,11 @@ final class ClonesUnderWay {
   private Uni<Set<ManagedObject>> underWay(Account account) {
     return calls
         .properties(account, List.of(ManagedObject.TASKS), List.of(RECENT))
-        .map(
-            found ->
-                found.stream()
-                    .flatMap(manager -> manager.list(RECENT).stream())
-                    .map(XmlNode::reference)
-                    .toList())
+        .map(found ->
+            found.stream()
+                .flatMap(manager -> manager.list(RECENT).stream())
+                .map(XmlNode::reference)
+                .toList())
         .flatMap(tasks -> states(account, tasks))
         .map(ClonesUnderWay::clones);
   }
@@ -76,12 +75,11 @@ final class ClonesUnderWay {
     return calls
         .properties(account, tasks, PATHS)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .transform(
-            _ ->
-                VSphereFailures.exception(
-                    Category.NOT_YET,
-                    "vCenter's list of tasks changed while the provider was reading it, so the provider"
-                        + " cannot tell yet which clone tasks are running"));
+        .transform(_ ->
+            VSphereFailures.exception(
+                Category.NOT_YET,
+                "vCenter's list of tasks changed while the provider was reading it, so the provider"
+                    + " cannot tell yet which clone tasks are running"));
   }
 
   private static Set<ManagedObject> clones(List<Properties> tasks) {

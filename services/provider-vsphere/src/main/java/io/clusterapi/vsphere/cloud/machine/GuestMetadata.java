@@ -105,11 +105,10 @@ final class GuestMetadata {
     return devices.stream()
         .filter(device -> isInSubnet(gateway, device))
         .findFirst()
-        .or(
-            () ->
-                devices.stream()
-                    .filter(device -> gateway.contains(":") ? device.dhcp6() : device.dhcp4())
-                    .findFirst())
+        .or(() ->
+            devices.stream()
+                .filter(device -> gateway.contains(":") ? device.dhcp6() : device.dhcp4())
+                .findFirst())
         .map(devices::indexOf)
         .orElse(0);
   }
@@ -169,14 +168,13 @@ final class GuestMetadata {
   private static List<Object> routes(List<Params.Route> routes) {
     return new ArrayList<>(
         routes.stream()
-            .map(
-                route -> {
-                  Map<String, Object> one = new LinkedHashMap<>();
-                  one.put("to", route.to());
-                  one.put("via", route.via());
-                  one.put("metric", route.metric());
-                  return one;
-                })
+            .map(route -> {
+              Map<String, Object> one = new LinkedHashMap<>();
+              one.put("to", route.to());
+              one.put("via", route.via());
+              one.put("metric", route.metric());
+              return one;
+            })
             .toList());
   }
 }

@@ -46,11 +46,10 @@ final class HostNames {
         asked.stream().map(host -> new ManagedObject("HostSystem", host)).toList();
     return calls
         .properties(account, objects, List.of("name"))
-        .map(
-            found -> {
-              found.forEach(one -> learn(account, one, names));
-              return names;
-            })
+        .map(found -> {
+          found.forEach(one -> learn(account, one, names));
+          return names;
+        })
         // A missing label must not fail the machine, for example if the account may not read hosts.
         .onFailure()
         .recoverWithItem(names);

@@ -86,18 +86,16 @@ public final class MachineDriver implements PartDriver {
     // The clones are read before the search, so a clone that ends in between is found.
     boolean removal = attempt.request().verb() == PartRequest.Verb.DELETE;
     Uni<Integer> clones = removal ? underWay.of(attempt.account(), uuid) : Uni.createFrom().item(0);
-    return clones.flatMap(
-        left ->
-            calls
-                .byInstanceUuid(attempt.account(), uuid)
-                .map(
-                    found -> {
-                      if (found.isEmpty() && left > 0) {
-                        throw mayTurnUp(uuid, left);
-                      }
-                      found.ifPresent(_ -> underWay.forget(uuid));
-                      return found.map(_ -> uuid);
-                    }));
+    return clones.flatMap(left ->
+        calls
+            .byInstanceUuid(attempt.account(), uuid)
+            .map(found -> {
+              if (found.isEmpty() && left > 0) {
+                throw mayTurnUp(uuid, left);
+              }
+              found.ifPresent(_ -> underWay.forget(uuid));
+              return found.map(_ -> uuid);
+            }));
   }
 
   private static OperationFailure mayTurnUp(String uuid, int clones) {
@@ -117,16 +115,14 @@ public final class MachineDriver implements PartDriver {
         .require(attempt.account(), machine.zoneServer())
         .chain(() -> inventory.placement(attempt.account(), machine))
         .flatMap(found -> policies.placed(attempt.account(), machine, found, inventory))
-        .flatMap(
-            placement ->
-                bootstrap
-                    .read(machine.bootstrap().namespace(), machine.bootstrap().secret())
-                    .map(GuestMetadata::bootstrapOptions)
-                    .flatMap(
-                        data ->
-                            version(attempt.account(), machine)
-                                .map(newest -> CloneSpec.of(machine, placement, data, newest)))
-                    .flatMap(spec -> clone(attempt, machine, placement.template(), spec)))
+        .flatMap(placement ->
+            bootstrap
+                .read(machine.bootstrap().namespace(), machine.bootstrap().secret())
+                .map(GuestMetadata::bootstrapOptions)
+                .flatMap(data ->
+                    version(attempt.account(), machine)
+                        .map(newest -> CloneSpec.of(machine, placement, data, newest)))
+                .flatMap(spec -> clone(attempt, machine, placement.template(), spec)))
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .invoke(() -> inventory.forget(attempt.account()));
   }
@@ -144,53 +140,48 @@ public final class MachineDriver implements PartDriver {
         .task(attempt.account(), VSphereCalls.CLONE, "CloneVM_Task", template, spec, machine.name())
         .map(_ -> machine.instanceUuid())
         .onFailure(failure -> CloudException.is(failure, Category.ALREADY_EXISTS))
-        .transform(
-            _ ->
-                VSphereFailures.exception(
-                    Category.ALREADY_EXISTS,
-                    ("A virtual machine named %s already exists in the folder %s."
-                            + " Either it does not belong to %s %s, or it is still being cloned: if it is an unrelated"
-                            + " virtual machine, rename or delete it")
-                        .formatted(
-                            machine.name(),
-                            Objects.requireNonNullElse(machine.placement().folder(), "vm"),
-                            attempt.owner().kind(),
-                            attempt.owner().name())));
+        .transform(_ ->
+            VSphereFailures.exception(
+                Category.ALREADY_EXISTS,
+                ("A virtual machine named %s already exists in the folder %s."
+                        + " Either it does not belong to %s %s, or it is still being cloned: if it is an unrelated"
+                        + " virtual machine, rename or delete it")
+                    .formatted(
+                        machine.name(),
+                        Objects.requireNonNullElse(machine.placement().folder(), "vm"),
+                        attempt.owner().kind(),
+                        attempt.owner().name())));
   }
 
   @Override
   public Uni<PartOutcome> configure(PartTry attempt, String id) {
     Params.Machine wanted = attempt.parameters(Params.Machine.class);
     return required(attempt.account(), id)
-        .flatMap(
-            found ->
-                found.poweredOn()
-                    ? Uni.createFrom().item(outcome(found, wanted))
-                    : bringUp(attempt.account(), found, wanted))
+        .flatMap(found ->
+            found.poweredOn()
+                ? Uni.createFrom().item(outcome(found, wanted))
+                : bringUp(attempt.account(), found, wanted))
         .flatMap(outcome -> zoneServer.report(attempt.account(), wanted.zoneServer(), outcome));
   }
 
   private Uni<VirtualMachine> required(Account account, String id) {
     return machine(account, id)
-        .map(
-            found ->
-                found.orElseThrow(
-                    () ->
-                        VSphereFailures.exception(
-                            Category.NOT_FOUND,
-                            "vCenter has no virtual machine with instanceUuid %s".formatted(id))));
+        .map(found ->
+            found.orElseThrow(() ->
+                VSphereFailures.exception(
+                    Category.NOT_FOUND,
+                    "vCenter has no virtual machine with instanceUuid %s".formatted(id))));
   }
 
   private Uni<Optional<VirtualMachine>> machine(Account account, String id) {
     return calls
         .byInstanceUuid(account, id)
-        .flatMap(
-            found ->
-                found.isEmpty()
-                    ? Uni.createFrom().item(Optional.<VirtualMachine>empty())
-                    : calls
-                        .properties(account, List.of(found.get()), VirtualMachine.PATHS)
-                        .map(all -> all.stream().findFirst().map(VirtualMachine::new)))
+        .flatMap(found ->
+            found.isEmpty()
+                ? Uni.createFrom().item(Optional.<VirtualMachine>empty())
+                : calls
+                    .properties(account, List.of(found.get()), VirtualMachine.PATHS)
+                    .map(all -> all.stream().findFirst().map(VirtualMachine::new)))
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .recoverWithItem(Optional.empty());
   }
@@ -221,16 +212,14 @@ public final class MachineDriver implements PartDriver {
       steps = steps.chain(_ -> calls.attachTag(account, tag, found.object()));
     }
     if (wanted.placement().storagePolicy() != null) {
-      steps =
-          steps.chain(_ -> policies.apply(account, found, wanted.placement().storagePolicy()));
+      steps = steps.chain(_ -> policies.apply(account, found, wanted.placement().storagePolicy()));
     }
     if (wanted.placement().vmGroup() != null) {
       steps =
           steps
               .chain(_ -> inventory.computeCluster(account, wanted.placement()))
-              .chain(
-                  cluster ->
-                      groups.join(account, cluster, wanted.placement().vmGroup(), found.object()));
+              .chain(cluster ->
+                  groups.join(account, cluster, wanted.placement().vmGroup(), found.object()));
     }
     return steps
         .chain(_ -> write(account, "PowerOnVM_Task", found, new Xml()))
@@ -262,15 +251,13 @@ public final class MachineDriver implements PartDriver {
             ? HARD
             : attempt.parameters(Params.Machine.class).powerOff();
     return machine(attempt.account(), id)
-        .flatMap(
-            found ->
-                found.isEmpty()
-                    ? absent(id)
-                    : powerOff
-                        .off(attempt.account(), present(found.get()), mode)
-                        .chain(
-                            _ -> write(attempt.account(), "Destroy_Task", found.get(), new Xml()))
-                        .map(_ -> PartOutcome.gone()));
+        .flatMap(found ->
+            found.isEmpty()
+                ? absent(id)
+                : powerOff
+                    .off(attempt.account(), present(found.get()), mode)
+                    .chain(_ -> write(attempt.account(), "Destroy_Task", found.get(), new Xml()))
+                    .map(_ -> PartOutcome.gone()));
   }
 
   private VirtualMachine present(VirtualMachine found) {

@@ -44,72 +44,61 @@ final class Observation {
       }
     }
     return described(account, known)
-        .flatMap(
-            found -> {
-              Uni<Map<String, VirtualMachine>> all = Uni.createFrom().item(found);
-              for (PartWatchRequest part : parts) {
-                if (!found.containsKey(part.id())) {
-                  all = all.flatMap(map -> lookUp(account, part.id(), map));
-                }
-              }
-              return all;
-            })
-        .flatMap(
-            found ->
-                hosts
-                    .of(account, found.values().stream().map(VirtualMachine::host).toList())
-                    .map(
-                        names ->
-                            parts.stream()
-                                .map(part -> judge(part, found.get(part.id()), names))
-                                .toList()));
+        .flatMap(found -> {
+          Uni<Map<String, VirtualMachine>> all = Uni.createFrom().item(found);
+          for (PartWatchRequest part : parts) {
+            if (!found.containsKey(part.id())) {
+              all = all.flatMap(map -> lookUp(account, part.id(), map));
+            }
+          }
+          return all;
+        })
+        .flatMap(found ->
+            hosts
+                .of(account, found.values().stream().map(VirtualMachine::host).toList())
+                .map(names ->
+                    parts.stream().map(part -> judge(part, found.get(part.id()), names)).toList()));
   }
 
   /** If one object is gone the whole question fails; it is then repeated for each half. */
   private Uni<Map<String, VirtualMachine>> described(Account account, List<ManagedObject> objects) {
     return calls
         .properties(account, objects, VirtualMachine.OBSERVED)
-        .map(
-            all -> {
-              Map<String, VirtualMachine> found = new HashMap<>();
-              all.stream()
-                  .map(VirtualMachine::new)
-                  .forEach(machine -> found.put(machine.instanceUuid(), machine));
-              return found;
-            })
+        .map(all -> {
+          Map<String, VirtualMachine> found = new HashMap<>();
+          all.stream()
+              .map(VirtualMachine::new)
+              .forEach(machine -> found.put(machine.instanceUuid(), machine));
+          return found;
+        })
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
-        .recoverWithUni(
-            _ -> {
-              if (objects.size() == 1) {
-                return Uni.createFrom().item(new HashMap<>());
-              }
-              int half = objects.size() / 2;
-              return described(account, objects.subList(0, half))
-                  .flatMap(
-                      first ->
-                          described(account, objects.subList(half, objects.size()))
-                              .map(
-                                  second -> {
-                                    first.putAll(second);
-                                    return first;
-                                  }));
-            });
+        .recoverWithUni(_ -> {
+          if (objects.size() == 1) {
+            return Uni.createFrom().item(new HashMap<>());
+          }
+          int half = objects.size() / 2;
+          return described(account, objects.subList(0, half))
+              .flatMap(first ->
+                  described(account, objects.subList(half, objects.size()))
+                      .map(second -> {
+                        first.putAll(second);
+                        return first;
+                      }));
+        });
   }
 
   private Uni<Map<String, VirtualMachine>> lookUp(
       Account account, String uuid, Map<String, VirtualMachine> found) {
     return calls
         .byInstanceUuid(account, uuid)
-        .flatMap(
-            object ->
-                object.isEmpty()
-                    ? Uni.createFrom().item(found)
-                    : described(account, List.of(object.get()))
-                        .map(
-                            one -> {
-                              found.putAll(one);
-                              return found;
-                            }));
+        .flatMap(object ->
+            object.isEmpty()
+                ? Uni.createFrom().item(found)
+                : described(account, List.of(object.get()))
+                    .map(one -> {
+                      found.putAll(one);
+                      return found;
+                    }));
   }
 
   private static Sighting judge(

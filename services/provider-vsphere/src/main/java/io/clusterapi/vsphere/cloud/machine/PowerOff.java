@@ -88,29 +88,27 @@ final class PowerOff {
             new Xml(),
             machine.object().id())
         .replaceWithVoid()
-        .chain(
-            _ ->
-                calls.task(
-                    account,
-                    VSphereCalls.WRITE,
-                    "ReconfigVM_Task",
-                    machine.object(),
-                    mark.close("spec"),
-                    machine.object().id()))
+        .chain(_ ->
+            calls.task(
+                account,
+                VSphereCalls.WRITE,
+                "ReconfigVM_Task",
+                machine.object(),
+                mark.close("spec"),
+                machine.object().id()))
         .<Void>chain(_ -> Uni.createFrom().failure(waiting(wanted, Duration.ZERO)))
         .onFailure(PowerOff::withoutTools)
-        .recoverWithUni(
-            _ ->
-                wanted.mode().equals("trySoft")
-                    ? hard(account, machine)
-                    : Uni.createFrom()
-                        .failure(
-                            OperationFailure.throttled(
-                                "GuestSoftPowerOff",
-                                "VMware Tools is not running, so the guest cannot be asked to shut"
-                                    + " down: set powerOffMode to trySoft or hard on this"
-                                    + " VSphereMachine",
-                                LATER)));
+        .recoverWithUni(_ ->
+            wanted.mode().equals("trySoft")
+                ? hard(account, machine)
+                : Uni.createFrom()
+                    .failure(
+                        OperationFailure.throttled(
+                            "GuestSoftPowerOff",
+                            "VMware Tools is not running, so the guest cannot be asked to shut"
+                                + " down: set powerOffMode to trySoft or hard on this"
+                                + " VSphereMachine",
+                            LATER)));
   }
 
   private static boolean withoutTools(Throwable failure) {
@@ -128,10 +126,9 @@ final class PowerOff {
             new Xml(),
             machine.object().id())
         // It was switched off meanwhile.
-        .onFailure(
-            failure ->
-                failure instanceof CloudException cloud
-                    && cloud.failure().code().equals("InvalidPowerState"))
+        .onFailure(failure ->
+            failure instanceof CloudException cloud
+                && cloud.failure().code().equals("InvalidPowerState"))
         .recoverWithNull()
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .recoverWithNull();

@@ -46,18 +46,17 @@ public final class StoragePolicies {
       return Uni.createFrom().item(before.get().id());
     }
     return service(account, PROFILES)
-        .flatMap(
-            profiles ->
-                calls
-                    .policyCall(
-                        account,
-                        "PbmQueryProfile",
-                        profiles,
-                        new Xml()
-                            .open("resourceType")
-                            .text("resourceType", "STORAGE")
-                            .close("resourceType"))
-                    .flatMap(ids -> named(account, profiles, ids.all("returnval"), name)))
+        .flatMap(profiles ->
+            calls
+                .policyCall(
+                    account,
+                    "PbmQueryProfile",
+                    profiles,
+                    new Xml()
+                        .open("resourceType")
+                        .text("resourceType", "STORAGE")
+                        .close("resourceType"))
+                .flatMap(ids -> named(account, profiles, ids.all("returnval"), name)))
         .invoke(id -> known.put(account, "policy " + name, new ManagedObject("PbmProfileId", id)));
   }
 
@@ -71,13 +70,12 @@ public final class StoragePolicies {
         id -> wanted.open("profileIds").text("uniqueId", id.at("uniqueId")).close("profileIds"));
     return calls
         .policyCall(account, "PbmRetrieveContent", profiles, wanted)
-        .map(
-            found ->
-                found.all("returnval").stream()
-                    .filter(profile -> profile.at("name").equals(name))
-                    .map(profile -> profile.at("profileId.uniqueId"))
-                    .findFirst()
-                    .orElseThrow(() -> missing(name, found.all("returnval"))));
+        .map(found ->
+            found.all("returnval").stream()
+                .filter(profile -> profile.at("name").equals(name))
+                .map(profile -> profile.at("profileId.uniqueId"))
+                .findFirst()
+                .orElseThrow(() -> missing(name, found.all("returnval"))));
   }
 
   private static RuntimeException missing(String name, List<XmlNode> all) {
@@ -101,13 +99,10 @@ public final class StoragePolicies {
       return Uni.createFrom().item(placement);
     }
     return id(account, name)
-        .flatMap(
-            id ->
-                hubs(account, placement, inventory)
-                    .flatMap(hubs -> fitting(account, id, hubs))
-                    .map(
-                        fitting ->
-                            placement.stored(chosen(machine, name, placement, fitting), id)));
+        .flatMap(id ->
+            hubs(account, placement, inventory)
+                .flatMap(hubs -> fitting(account, id, hubs))
+                .map(fitting -> placement.stored(chosen(machine, name, placement, fitting), id)));
   }
 
   private Uni<List<ManagedObject>> hubs(Account account, Placement placement, Inventory inventory) {
@@ -115,17 +110,16 @@ public final class StoragePolicies {
         ? Uni.createFrom().item(List.of(placement.datastore().get()))
         : inventory
             .owner(account, placement.pool())
-            .flatMap(
-                owner ->
-                    calls.properties(account, List.of(owner.orElseThrow()), List.of("datastore")))
-            .map(found -> found.getFirst().list("datastore").stream().map(XmlNode::reference).toList())
+            .flatMap(owner ->
+                calls.properties(account, List.of(owner.orElseThrow()), List.of("datastore")))
+            .map(found ->
+                found.getFirst().list("datastore").stream().map(XmlNode::reference).toList())
             .flatMap(all -> calls.properties(account, all, List.of(MAINTENANCE)))
-            .map(
-                all ->
-                    all.stream()
-                        .filter(one -> Set.of("", "normal").contains(one.text(MAINTENANCE)))
-                        .map(Properties::object)
-                        .toList());
+            .map(all ->
+                all.stream()
+                    .filter(one -> Set.of("", "normal").contains(one.text(MAINTENANCE)))
+                    .map(Properties::object)
+                    .toList());
   }
 
   private Uni<List<ManagedObject>> fitting(Account account, String id, List<ManagedObject> hubs) {
@@ -145,16 +139,13 @@ public final class StoragePolicies {
         .close("placementSubjectRequirement");
     return service(account, SOLVER)
         .flatMap(solver -> calls.policyCall(account, "PbmCheckRequirements", solver, question))
-        .map(
-            answer ->
-                answer.all("returnval").stream()
-                    .filter(result -> result.child("error").isEmpty())
-                    .map(
-                        result ->
-                            new ManagedObject(result.at("hub.hubType"), result.at("hub.hubId")))
-                    .filter(hubs::contains)
-                    .sorted(Comparator.comparing(ManagedObject::id))
-                    .toList());
+        .map(answer ->
+            answer.all("returnval").stream()
+                .filter(result -> result.child("error").isEmpty())
+                .map(result -> new ManagedObject(result.at("hub.hubType"), result.at("hub.hubId")))
+                .filter(hubs::contains)
+                .sorted(Comparator.comparing(ManagedObject::id))
+                .toList());
   }
 
   private static ManagedObject chosen(
@@ -178,20 +169,18 @@ public final class StoragePolicies {
   /** Applies the policy to all disks of a virtual machine that do not have it. */
   Uni<Void> apply(Account account, VirtualMachine machine, String name) {
     return id(account, name)
-        .flatMap(
-            id ->
-                without(account, machine, id)
-                    .flatMap(
-                        disks ->
-                            disks.isEmpty()
-                                ? Uni.createFrom().voidItem()
-                                : calls.task(
-                                    account,
-                                    VSphereCalls.WRITE,
-                                    "ReconfigVM_Task",
-                                    machine.object(),
-                                    change(disks, id),
-                                    machine.object().id())));
+        .flatMap(id ->
+            without(account, machine, id)
+                .flatMap(disks ->
+                    disks.isEmpty()
+                        ? Uni.createFrom().voidItem()
+                        : calls.task(
+                            account,
+                            VSphereCalls.WRITE,
+                            "ReconfigVM_Task",
+                            machine.object(),
+                            change(disks, id),
+                            machine.object().id())));
   }
 
   private Uni<List<XmlNode>> without(Account account, VirtualMachine machine, String id) {
@@ -209,16 +198,13 @@ public final class StoragePolicies {
     return service(account, PROFILES)
         .flatMap(
             profiles -> calls.policyCall(account, "PbmQueryAssociatedProfiles", profiles, question))
-        .map(
-            answer -> {
-              answer.all("returnval").stream()
-                  .filter(
-                      result ->
-                          result.all("profileId").stream()
-                              .anyMatch(one -> one.at("uniqueId").equals(id)))
-                  .forEach(result -> disks.remove(result.at("object.key")));
-              return List.copyOf(disks.values());
-            });
+        .map(answer -> {
+          answer.all("returnval").stream()
+              .filter(result ->
+                  result.all("profileId").stream().anyMatch(one -> one.at("uniqueId").equals(id)))
+              .forEach(result -> disks.remove(result.at("object.key")));
+          return List.copyOf(disks.values());
+        });
   }
 
   private static Xml change(List<XmlNode> disks, String id) {

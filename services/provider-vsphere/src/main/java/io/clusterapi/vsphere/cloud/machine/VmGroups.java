@@ -37,22 +37,19 @@ final class VmGroups {
             calls
                 .properties(account, List.of(cluster), List.of(ClusterRules.PATH))
                 .map(found -> members(new ClusterRules(found.getFirst()), group))
-                .flatMap(
-                    members ->
-                        members.contains(machine)
-                            ? Uni.createFrom().voidItem()
-                            : add(account, cluster, group, members, machine)));
+                .flatMap(members ->
+                    members.contains(machine)
+                        ? Uni.createFrom().voidItem()
+                        : add(account, cluster, group, members, machine)));
   }
 
   private static List<ManagedObject> members(ClusterRules rules, String group) {
     return rules
         .machines(group)
-        .orElseThrow(
-            () ->
-                VSphereFailures.exception(
-                    Category.NOT_YET,
-                    "The compute cluster has no VM group %s: create it in vCenter"
-                        .formatted(group)));
+        .orElseThrow(() ->
+            VSphereFailures.exception(
+                Category.NOT_YET,
+                "The compute cluster has no VM group %s: create it in vCenter".formatted(group)));
   }
 
   private Uni<Void> add(
@@ -81,20 +78,19 @@ final class VmGroups {
 
   private Uni<Void> inTurn(Key key, Supplier<Uni<Void>> act) {
     return Uni.createFrom()
-        .deferred(
-            () -> {
-              CompletableFuture<Void> mine = new CompletableFuture<>();
-              CompletableFuture<Void> before;
-              synchronized (last) {
-                before = last.put(key, mine);
-              }
-              return Uni.createFrom()
-                  .completionStage(
-                      () -> before == null ? CompletableFuture.<Void>completedFuture(null) : before)
-                  .chain(act::get)
-                  .onTermination()
-                  .invoke(() -> ended(key, mine));
-            });
+        .deferred(() -> {
+          CompletableFuture<Void> mine = new CompletableFuture<>();
+          CompletableFuture<Void> before;
+          synchronized (last) {
+            before = last.put(key, mine);
+          }
+          return Uni.createFrom()
+              .completionStage(
+                  () -> before == null ? CompletableFuture.<Void>completedFuture(null) : before)
+              .chain(act::get)
+              .onTermination()
+              .invoke(() -> ended(key, mine));
+        });
   }
 
   private void ended(Key key, CompletableFuture<Void> mine) {

@@ -20,17 +20,16 @@ record ZoneServerCheck(VSphereCalls calls) {
       return Uni.createFrom().voidItem();
     }
     return isAnother(account, wanted)
-        .invoke(
-            another -> {
-              if (another) {
-                throw VSphereFailures.exception(
-                    Category.INVALID,
-                    ("spec.server is %s, but failure domain %s is on another vCenter, %s: leave spec.server"
-                            + " out in a new template")
-                        .formatted(
-                            VCenterAccount.of(account).server(), wanted.zone(), wanted.server()));
-              }
-            })
+        .invoke(another -> {
+          if (another) {
+            throw VSphereFailures.exception(
+                Category.INVALID,
+                ("spec.server is %s, but failure domain %s is on another vCenter, %s: leave spec.server"
+                        + " out in a new template")
+                    .formatted(
+                        VCenterAccount.of(account).server(), wanted.zone(), wanted.server()));
+          }
+        })
         .replaceWithVoid();
   }
 
@@ -40,12 +39,11 @@ record ZoneServerCheck(VSphereCalls calls) {
       return Uni.createFrom().item(outcome);
     }
     return isAnother(account, wanted)
-        .map(
-            another -> {
-              Map<String, String> attributes = new HashMap<>(outcome.attributes());
-              attributes.put(PartKinds.ON_ANOTHER_VCENTER, another.toString());
-              return new PartOutcome(outcome.id(), outcome.complete(), attributes);
-            });
+        .map(another -> {
+          Map<String, String> attributes = new HashMap<>(outcome.attributes());
+          attributes.put(PartKinds.ON_ANOTHER_VCENTER, another.toString());
+          return new PartOutcome(outcome.id(), outcome.complete(), attributes);
+        });
   }
 
   private Uni<Boolean> isAnother(Account account, Params.ZoneServer wanted) {

@@ -157,10 +157,9 @@ public final class ClaimController implements Controller<IPAddressClaim> {
             ? snapshot.sharedEverywhere(IPAddressClaim.class)
             : snapshot.all(IPAddressClaim.class))
         .stream()
-            .filter(
-                claim ->
-                    !hasAddress(claim)
-                        && PoolName.of(claim.getSpec().poolRef).equals(Optional.of(pool)))
+            .filter(claim ->
+                !hasAddress(claim)
+                    && PoolName.of(claim.getSpec().poolRef).equals(Optional.of(pool)))
             .flatMap(ClaimController::inUse)
             .map(IpRange::of)
             .toList();

@@ -44,8 +44,7 @@ class VCentersTest {
                     "*",
                     true,
                     Duration.ofSeconds(1)),
-                _ ->
-                    Uni.createFrom().failure(new IllegalStateException("nobody may log in here")),
+                _ -> Uni.createFrom().failure(new IllegalStateException("nobody may log in here")),
                 new PretendCredentials().kept());
           },
           scheduler,

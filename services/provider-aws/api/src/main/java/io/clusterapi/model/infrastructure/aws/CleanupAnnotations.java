@@ -39,10 +39,8 @@ public final class CleanupAnnotations {
   public static void warn(JsonNode object, Problems problems) {
     for (Map.Entry<String, JsonNode> annotation : object.at("/metadata/annotations").properties()) {
       findProblem(annotation.getKey(), annotation.getValue().asText())
-          .ifPresent(
-              problem ->
-                  problems.warn(
-                      "metadata.annotations[%s] %s".formatted(annotation.getKey(), problem)));
+          .ifPresent(problem ->
+              problems.warn("metadata.annotations[%s] %s".formatted(annotation.getKey(), problem)));
     }
   }
 

@@ -13,9 +13,8 @@ public record EksVersion(int major, int minor) {
     return Optional.ofNullable(text)
         .map(TEXT::matcher)
         .filter(Matcher::matches)
-        .map(
-            found ->
-                new EksVersion(Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))));
+        .map(found ->
+            new EksVersion(Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))));
   }
 
   public boolean isBefore(EksVersion other) {

@@ -51,13 +51,12 @@ final class AWSBalancerPlacementRules {
         .at(subnetsField)
         .valueStream()
         .filter(id -> !declared.contains(id))
-        .forEach(
-            id ->
-                found.add(
-                    subnetsField,
-                    id,
-                    "subnet %s is not among the subnets declared for the new VPC: use an id from spec.network.subnets"
-                        .formatted(id.asText())));
+        .forEach(id ->
+            found.add(
+                subnetsField,
+                id,
+                "subnet %s is not among the subnets declared for the new VPC: use an id from spec.network.subnets"
+                    .formatted(id.asText())));
   }
 
   private void listener(Findings found, JsonNode listener) {
@@ -116,12 +115,11 @@ final class AWSBalancerPlacementRules {
           .valueStream()
           .filter(one -> one.path("port").asInt() == earlier.path("port").asInt())
           .filter(one -> !used.isEmpty() && isIpv4(one, object) != isIpv4(earlier, old))
-          .forEach(
-              one ->
-                  problems.forbidden(
-                      "spec.%s[%s].targetGroupIPType".formatted(listenersField, one.path("port")),
-                      "cannot be changed on an existing listener: remove the listener and apply, then add it"
-                          + " again with the new value"));
+          .forEach(one ->
+              problems.forbidden(
+                  "spec.%s[%s].targetGroupIPType".formatted(listenersField, one.path("port")),
+                  "cannot be changed on an existing listener: remove the listener and apply, then add it"
+                      + " again with the new value"));
     }
   }
 

@@ -59,10 +59,9 @@ public final class AWSClusterLimits {
     return Trees.text(object, "spec." + VPC + "cidrBlock").isEmpty()
         || existing.stream()
             .flatMap(old -> Trees.at(old, "status.conditions").valueStream())
-            .anyMatch(
-                one ->
-                    one.path("type").asText().equals("VpcReady")
-                        && one.path("status").asText().equals("True"));
+            .anyMatch(one ->
+                one.path("type").asText().equals("VpcReady")
+                    && one.path("status").asText().equals("True"));
   }
 
   /** The values that need a VPC of the provider's own, if the spec names a user's. */
@@ -85,13 +84,12 @@ public final class AWSClusterLimits {
       found.at(rules).findValues("natGatewaysIPsSource").stream()
           .filter(JsonNode::asBoolean)
           .findFirst()
-          .ifPresent(
-              value ->
-                  found.add(
-                      rules + "[].natGatewaysIPsSource",
-                      value,
-                      "the provider cannot look up the NAT gateways of a VPC that it did not create: list"
-                          + " their IP addresses in the rule's cidrBlocks instead"));
+          .ifPresent(value ->
+              found.add(
+                  rules + "[].natGatewaysIPsSource",
+                  value,
+                  "the provider cannot look up the NAT gateways of a VPC that it did not create: list"
+                      + " their IP addresses in the rule's cidrBlocks instead"));
     }
     return found.list();
   }
@@ -249,13 +247,12 @@ public final class AWSClusterLimits {
           .flatMap(rule -> rule.path("sourceSecurityGroupRoles").valueStream())
           .filter(role -> !roles.contains(role.asText()))
           .distinct()
-          .forEach(
-              role ->
-                  found.add(
-                      rules + "[].sourceSecurityGroupRoles",
-                      role,
-                      "the cluster has no security group with the role %s; its roles are %s"
-                          .formatted(role.asText(), String.join(", ", roles))));
+          .forEach(role ->
+              found.add(
+                  rules + "[].sourceSecurityGroupRoles",
+                  role,
+                  "the cluster has no security group with the role %s; its roles are %s"
+                      .formatted(role.asText(), String.join(", ", roles))));
     }
   }
 

@@ -52,9 +52,8 @@ final class AWSFargateProfileRules implements Rules {
     existing.ifPresent(old -> ChangedPaths.refuse(object, old, "spec.clusterName", problems));
     existing
         .filter(NotCreated::mayHaveAny)
-        .ifPresent(
-            old ->
-                List.of("profileName", "subnetIDs", "roleName", "selectors")
-                    .forEach(field -> ChangedPaths.refuse(object, old, "spec." + field, problems)));
+        .ifPresent(old ->
+            List.of("profileName", "subnetIDs", "roleName", "selectors")
+                .forEach(field -> ChangedPaths.refuse(object, old, "spec." + field, problems)));
   }
 }

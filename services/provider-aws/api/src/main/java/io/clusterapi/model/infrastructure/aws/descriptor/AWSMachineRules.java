@@ -39,18 +39,17 @@ final class AWSMachineRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     AWSMachineSpecRules.check(object.path("spec"), "spec", problems);
     AWSMachineSpecRules.refuseMetadataTags(object, existing, "spec", problems);
-    existing.ifPresent(
-        old -> {
-          for (String path : ChangedPaths.between(old.path("spec"), object.path("spec"), "spec")) {
-            if (!ChangedPaths.isIn(MUTABLE, path)) {
-              problems.forbidden(
-                  path, "cannot be modified; replace the Machine to change its instance");
-            }
-          }
-          if (!Trees.text(old, "spec.instanceID").isEmpty()) {
-            keepLaunch(object, old, problems);
-          }
-        });
+    existing.ifPresent(old -> {
+      for (String path : ChangedPaths.between(old.path("spec"), object.path("spec"), "spec")) {
+        if (!ChangedPaths.isIn(MUTABLE, path)) {
+          problems.forbidden(
+              path, "cannot be modified; replace the Machine to change its instance");
+        }
+      }
+      if (!Trees.text(old, "spec.instanceID").isEmpty()) {
+        keepLaunch(object, old, problems);
+      }
+    });
     AWSMachineLimits.check(object, existing, "spec", problems);
   }
 

@@ -163,10 +163,9 @@ final class AWSManagedControlPlaneRules implements Rules {
             && Trees.at(old, "spec.accessEntries")
                 .valueStream()
                 .filter(before -> before.path("principalARN").equals(entry.path("principalARN")))
-                .anyMatch(
-                    before ->
-                        !before.path("type").equals(entry.path("type"))
-                            || !before.path(field).equals(entry.path(field)))) {
+                .anyMatch(before ->
+                    !before.path("type").equals(entry.path("type"))
+                        || !before.path(field).equals(entry.path(field)))) {
           problems.forbidden(
               "spec.accessEntries[%d].%s".formatted(i, field),
               "EKS sets this field for access entries of type %s: remove it".formatted(type));

@@ -43,13 +43,12 @@ final class AWSManagedControlPlaneSpecRules {
 
   static void check(JsonNode spec, String path, Problems problems) {
     AWSClusterSpecRules.check(spec, path, problems);
-    UNSUPPORTED.forEach(
-        (field, remedy) -> {
-          JsonNode value = Trees.at(spec, field);
-          if (!value.isEmpty() || !value.asText().isEmpty()) {
-            problems.forbidden(path + "." + field, "not supported: " + remedy);
-          }
-        });
+    UNSUPPORTED.forEach((field, remedy) -> {
+      JsonNode value = Trees.at(spec, field);
+      if (!value.isEmpty() || !value.asText().isEmpty()) {
+        problems.forbidden(path + "." + field, "not supported: " + remedy);
+      }
+    });
     String name = spec.path("eksClusterName").asText();
     if (!name.isEmpty() && !NAME.matcher(name).matches()) {
       problems.invalid(
@@ -89,9 +88,8 @@ final class AWSManagedControlPlaneSpecRules {
     }
     Stream.of("identityProviderConfigName", "clientId")
         .filter(field -> Trees.text(config, field).isEmpty())
-        .forEach(
-            field ->
-                problems.required(path + "." + field, "must be set for an OIDC identity provider"));
+        .forEach(field ->
+            problems.required(path + "." + field, "must be set for an OIDC identity provider"));
     String url = Trees.text(config, "issuerUrl");
     if (!url.startsWith("https://")) {
       problems.invalid(path + ".issuerUrl", url, "must begin with https://");
@@ -171,10 +169,9 @@ final class AWSManagedControlPlaneSpecRules {
     if (!type.equals("standard") && !type.equals("ec2")) {
       Stream.of("kubernetesGroups", "accessPolicies")
           .filter(field -> !entry.path(field).isEmpty())
-          .forEach(
-              field ->
-                  problems.forbidden(
-                      path + "." + field, "cannot be set for an access entry of type " + type));
+          .forEach(field ->
+              problems.forbidden(
+                  path + "." + field, "cannot be set for an access entry of type " + type));
     }
     for (int i = 0; i < entry.path("accessPolicies").size(); i++) {
       JsonNode scope = entry.path("accessPolicies").get(i).path("accessScope");

@@ -229,18 +229,16 @@ final class AWSSubnetRules {
                   + " change its range: restore the entry")
               .formatted(range));
     }
-    same.filter(
-            one ->
-                !one.zone().equals(made.zone())
-                    || one.isPublic() != made.isPublic()
-                    || one.isForPods() != made.isForPods())
-        .ifPresent(
-            one ->
-                problems.forbidden(
-                    "spec." + one.field(""),
-                    ("the subnet already exists in AWS, so its availabilityZone, isPublic and tag %s cannot"
-                            + " change: restore those values, and add another subnet instead")
-                        .formatted(NetworkSpec.ASSOCIATION)));
+    same.filter(one ->
+            !one.zone().equals(made.zone())
+                || one.isPublic() != made.isPublic()
+                || one.isForPods() != made.isForPods())
+        .ifPresent(one ->
+            problems.forbidden(
+                "spec." + one.field(""),
+                ("the subnet already exists in AWS, so its availabilityZone, isPublic and tag %s cannot"
+                        + " change: restore those values, and add another subnet instead")
+                    .formatted(NetworkSpec.ASSOCIATION)));
   }
 
   /** A manifest need not name the subnets that the provider has put into the list. */

@@ -204,8 +204,7 @@ public final class AwsDescriptor
   public Map<String, UsedObject.Reader> usedSecrets() {
     return Map.of(
         "AWSClusterStaticIdentity",
-        (spec, _, identities) ->
-            List.of(UsedObject.secret(identities, spec.path("secretRef"))),
+        (spec, _, identities) -> List.of(UsedObject.secret(identities, spec.path("secretRef"))),
         "NodeadmConfig",
         AwsDescriptor::findSecretsOfNode,
         "NodeadmConfigTemplate",

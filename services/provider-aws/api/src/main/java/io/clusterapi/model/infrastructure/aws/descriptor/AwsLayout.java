@@ -44,12 +44,11 @@ final class AwsLayout implements UpstreamLayout {
     for (ObjectNode cluster : objects.ofKind(clusterKind())) {
       Stream.of("spec.s3Bucket", "spec.network.vpc.ipv6")
           .filter(field -> !cluster.at("/" + field.replace('.', '/')).isMissingNode())
-          .forEach(
-              field ->
-                  objects.refuse(
-                      cluster,
-                      "has %s.\nA cluster with this field cannot be moved from or to upstream Cluster API."
-                          .formatted(field)));
+          .forEach(field ->
+              objects.refuse(
+                  cluster,
+                  "has %s.\nA cluster with this field cannot be moved from or to upstream Cluster API."
+                      .formatted(field)));
     }
   }
 }

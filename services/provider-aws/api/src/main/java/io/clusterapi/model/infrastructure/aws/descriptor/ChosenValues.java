@@ -26,12 +26,11 @@ final class ChosenValues {
         .filter(
             one -> !one.getValue().isEmpty() && !one.getValue().equals(stored.get(one.getKey())))
         .limit(MOST_WARNINGS)
-        .forEach(
-            one ->
-                problems.warn(
-                    ("spec.network.%s: the provider creates this resource itself, and will replace your value"
-                            + " %s with the new resource's ID: remove this field")
-                        .formatted(one.getKey(), one.getValue())));
+        .forEach(one ->
+            problems.warn(
+                ("spec.network.%s: the provider creates this resource itself, and will replace your value"
+                        + " %s with the new resource's ID: remove this field")
+                    .formatted(one.getKey(), one.getValue())));
   }
 
   private static Map<String, String> identifiers(JsonNode object) {

@@ -33,19 +33,15 @@ final class IamPolicy {
                     right -> scope(right, rights), LinkedHashMap::new, Collectors.toList()));
     ObjectNode document = Mapper.json().createObjectNode().put("Version", "2012-10-17");
     ArrayNode all = document.putArray("Statement");
-    statements.forEach(
-        (scope, shared) -> {
-          ObjectNode statement = all.addObject().put("Effect", "Allow");
-          statement.set("Action", oneOrMore(ProviderPolicy.actions(shared)));
-          statement.put("Resource", scope.resource());
-          if (!scope.test().isEmpty()) {
-            String[] test = scope.test().split("/", 2);
-            statement
-                .putObject("Condition")
-                .putObject(test[0])
-                .set(test[1], oneOrMore(scope.values()));
-          }
-        });
+    statements.forEach((scope, shared) -> {
+      ObjectNode statement = all.addObject().put("Effect", "Allow");
+      statement.set("Action", oneOrMore(ProviderPolicy.actions(shared)));
+      statement.put("Resource", scope.resource());
+      if (!scope.test().isEmpty()) {
+        String[] test = scope.test().split("/", 2);
+        statement.putObject("Condition").putObject(test[0]).set(test[1], oneOrMore(scope.values()));
+      }
+    });
     return ProviderPolicy.print(document);
   }
 

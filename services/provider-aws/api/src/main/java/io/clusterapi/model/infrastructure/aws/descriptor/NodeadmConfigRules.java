@@ -39,28 +39,26 @@ record NodeadmConfigRules(String path) implements Rules {
     TemplateRules.metadata(object, problems);
     spec.path("featureGates")
         .fieldNames()
-        .forEachRemaining(
-            gate -> {
-              if (!FEATURES.contains(gate)) {
-                problems.invalid(
-                    path + ".featureGates", gate, "must be InstanceIdNodeName or FastImagePull");
-              }
-            });
+        .forEachRemaining(gate -> {
+          if (!FEATURES.contains(gate)) {
+            problems.invalid(
+                path + ".featureGates", gate, "must be InstanceIdNodeName or FastImagePull");
+          }
+        });
     for (String field : List.of("kubelet.config", "containerd.baseRuntimeSpec")) {
       JsonNode value = Trees.at(spec, field);
       if (!value.isMissingNode() && !value.isObject()) {
         problems.invalid(path + "." + field, value, "must be an object");
       }
     }
-    OF_KUBEADM.forEach(
-        (list, field) ->
-            refuse(
-                spec,
-                list,
-                field,
-                entry -> entry.has(field),
-                "not supported in a NodeadmConfig: leave it out",
-                problems));
+    OF_KUBEADM.forEach((list, field) ->
+        refuse(
+            spec,
+            list,
+            field,
+            entry -> entry.has(field),
+            "not supported in a NodeadmConfig: leave it out",
+            problems));
     refuse(
         spec,
         "files",

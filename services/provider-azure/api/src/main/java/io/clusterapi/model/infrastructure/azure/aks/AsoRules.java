@@ -82,15 +82,14 @@ public final class AsoRules implements Rules {
     earlier.stream()
         .filter(other -> isSameObject(resource, other) || isSameInAzure(resource, other))
         .findFirst()
-        .ifPresent(
-            other -> {
-              String advice = other.field() + " has the same name: rename or remove one of them";
-              if (isSameObject(resource, other)) {
-                problems.invalid(resource.field("metadata.name"), resource.name(), advice);
-              } else {
-                problems.invalid(resource.azureNameField(), resource.azureName(), advice);
-              }
-            });
+        .ifPresent(other -> {
+          String advice = other.field() + " has the same name: rename or remove one of them";
+          if (isSameObject(resource, other)) {
+            problems.invalid(resource.field("metadata.name"), resource.name(), advice);
+          } else {
+            problems.invalid(resource.azureNameField(), resource.azureName(), advice);
+          }
+        });
     if (!earlier.isEmpty()
         && !earlier.getFirst().credentialSecret().equals(resource.credentialSecret())) {
       problems.invalid(
@@ -106,14 +105,12 @@ public final class AsoRules implements Rules {
     Optional<EmbeddedResource> parent =
         resource
             .owner()
-            .flatMap(
-                owner ->
-                    resources.stream()
-                        .filter(
-                            other ->
-                                owner.kind().equals(Optional.of(other.kind()))
-                                    && owner.name().equals(other.name()))
-                        .findFirst());
+            .flatMap(owner ->
+                resources.stream()
+                    .filter(other ->
+                        owner.kind().equals(Optional.of(other.kind()))
+                            && owner.name().equals(other.name()))
+                    .findFirst());
     if (parent.isEmpty() && resource.kind() == EmbeddedKind.MAINTENANCE_CONFIGURATION) {
       problems.invalid(
           resource.field("spec.owner"),

@@ -167,14 +167,11 @@ public record SpecRules(EmbeddedResource resource, Problems problems) {
       }
     }
     at("nodeLabels")
-        .forEachEntry(
-            (key, value) ->
-                Names.qualifiedName(key)
-                    .or(() -> Names.labelValue(value.asText()))
-                    .ifPresent(
-                        why ->
-                            problems.invalid(
-                                field("nodeLabels"), key + "=" + value.asText(), why)));
+        .forEachEntry((key, value) ->
+            Names.qualifiedName(key)
+                .or(() -> Names.labelValue(value.asText()))
+                .ifPresent(
+                    why -> problems.invalid(field("nodeLabels"), key + "=" + value.asText(), why)));
   }
 
   private void checkScaling() {

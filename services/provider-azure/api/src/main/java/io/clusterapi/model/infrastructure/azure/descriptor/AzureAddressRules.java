@@ -47,21 +47,20 @@ final class AzureAddressRules {
     }
     Problems found = new Problems();
     Map<String, String> users = new HashMap<>();
-    addresses.forEach(
-        (path, address) -> {
-          String name = address.path("name").asText("");
-          String other = users.putIfAbsent(name.toLowerCase(Locale.ROOT), path);
-          if (name.contains("/")) {
-            found.invalid(path, name, "must be a name without a slash");
-          } else if (!name.isEmpty() && other != null) {
-            found.invalid(
-                path,
-                name,
-                ("a public IP address can belong to only one resource, and %s already uses the public IP"
-                        + " address with this name: choose another name")
-                    .formatted(other));
-          }
-        });
+    addresses.forEach((path, address) -> {
+      String name = address.path("name").asText("");
+      String other = users.putIfAbsent(name.toLowerCase(Locale.ROOT), path);
+      if (name.contains("/")) {
+        found.invalid(path, name, "must be a name without a slash");
+      } else if (!name.isEmpty() && other != null) {
+        found.invalid(
+            path,
+            name,
+            ("a public IP address can belong to only one resource, and %s already uses the public IP"
+                    + " address with this name: choose another name")
+                .formatted(other));
+      }
+    });
     return found.errors();
   }
 

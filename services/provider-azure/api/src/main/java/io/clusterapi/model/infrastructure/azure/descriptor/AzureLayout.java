@@ -63,13 +63,12 @@ final class AzureLayout implements UpstreamLayout {
         .map(key -> annotation(companion, key))
         .filter("detach-on-delete"::equals)
         .findFirst()
-        .map(
-            policy ->
-                ("%s has the reconcile policy %s, but the migration does not keep that policy, so"
-                        + " deleting the cluster later would also delete this Azure resource."
-                        + " To keep a resource group or a network, remove its tag"
-                        + " sigs.k8s.io_cluster-api-provider-azure_cluster_NAME in Azure before the migration.")
-                    .formatted(MovingObjects.key(companion), policy));
+        .map(policy ->
+            ("%s has the reconcile policy %s, but the migration does not keep that policy, so"
+                    + " deleting the cluster later would also delete this Azure resource."
+                    + " To keep a resource group or a network, remove its tag"
+                    + " sigs.k8s.io_cluster-api-provider-azure_cluster_NAME in Azure before the migration.")
+                .formatted(MovingObjects.key(companion), policy));
   }
 
   /** Upstream labels the azure.json that it keeps current. From now on, the provider does that. */
@@ -79,11 +78,10 @@ final class AzureLayout implements UpstreamLayout {
       findConfigs(cluster, objects)
           .filter(
               secret -> secret.at("/metadata/labels").path(name(cluster)).asText().equals("owned"))
-          .forEach(
-              secret ->
-                  objects
-                      .referredTo(cluster, "/spec/infrastructureRef")
-                      .ifPresent(owner -> annotate(secret, OWNER, uid(owner))));
+          .forEach(secret ->
+              objects
+                  .referredTo(cluster, "/spec/infrastructureRef")
+                  .ifPresent(owner -> annotate(secret, OWNER, uid(owner))));
     }
   }
 
@@ -92,22 +90,18 @@ final class AzureLayout implements UpstreamLayout {
     for (ObjectNode cluster : objects.ofKind("Cluster")) {
       objects
           .referredTo(cluster, "/spec/infrastructureRef")
-          .ifPresent(
-              owner ->
-                  findConfigs(cluster, objects)
-                      .filter(secret -> annotation(secret, OWNER).equals(uid(owner)))
-                      .forEach(
-                          secret ->
-                              secret.withObject("/metadata/labels").put(name(cluster), "owned")));
+          .ifPresent(owner ->
+              findConfigs(cluster, objects)
+                  .filter(secret -> annotation(secret, OWNER).equals(uid(owner)))
+                  .forEach(
+                      secret -> secret.withObject("/metadata/labels").put(name(cluster), "owned")));
     }
   }
 
   /** Upstream marks the cloud provider's configuration only by the end of its name. */
   private static Stream<ObjectNode> findConfigs(ObjectNode cluster, MovingObjects objects) {
     return objects.ofKind("Secret").stream()
-        .filter(
-            secret ->
-                namespace(secret).equals(namespace(cluster))
-                    && name(secret).endsWith("-azure-json"));
+        .filter(secret ->
+            namespace(secret).equals(namespace(cluster)) && name(secret).endsWith("-azure-json"));
   }
 }

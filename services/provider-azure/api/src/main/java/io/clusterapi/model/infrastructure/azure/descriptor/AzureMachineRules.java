@@ -50,18 +50,17 @@ final class AzureMachineRules implements Rules {
     WindowsRules.check(object, existing, "", "spec", problems);
     NewValues.refuse(
         object, existing, one -> AzureRefusals.ofMachine(one.path("spec"), "spec"), problems);
-    existing.ifPresent(
-        old -> {
-          for (String field : IMMUTABLE) {
-            ChangedPaths.refuse(object, old, "spec." + field, problems);
-          }
-          if (!Trees.text(old, "spec.providerID").isEmpty()) {
-            String advice =
-                "the virtual machine already exists; to change this value, replace the Machine by using"
-                    + " a new AzureMachineTemplate";
-            FIXED_WITH_MACHINE.forEach(
-                field -> ChangedPaths.refuse(object, old, "spec." + field, advice, problems));
-          }
-        });
+    existing.ifPresent(old -> {
+      for (String field : IMMUTABLE) {
+        ChangedPaths.refuse(object, old, "spec." + field, problems);
+      }
+      if (!Trees.text(old, "spec.providerID").isEmpty()) {
+        String advice =
+            "the virtual machine already exists; to change this value, replace the Machine by using"
+                + " a new AzureMachineTemplate";
+        FIXED_WITH_MACHINE.forEach(
+            field -> ChangedPaths.refuse(object, old, "spec." + field, advice, problems));
+      }
+    });
   }
 }

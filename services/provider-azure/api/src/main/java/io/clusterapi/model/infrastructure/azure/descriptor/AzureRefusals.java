@@ -89,13 +89,12 @@ public final class AzureRefusals {
     if (!Trees.text(spec, "identity").equals("SystemAssigned")) {
       return;
     }
-    ROLE_FIELDS.forEach(
-        field -> {
-          String value = Trees.text(spec, field.path());
-          if (!value.isEmpty() && !value.matches(field.pattern())) {
-            problems.invalid(path + "." + field.path(), value, "must be " + field.form());
-          }
-        });
+    ROLE_FIELDS.forEach(field -> {
+      String value = Trees.text(spec, field.path());
+      if (!value.isEmpty() && !value.matches(field.pattern())) {
+        problems.invalid(path + "." + field.path(), value, "must be " + field.form());
+      }
+    });
   }
 
   private static void disk(JsonNode disk, String path, Problems problems) {

@@ -212,11 +212,10 @@ public final class EmbeddedResource {
 
   private Optional<SecretKey> findExport(String name) {
     return Optional.ofNullable(spec().at("/operatorSpec/secrets").get(name))
-        .map(
-            place ->
-                new SecretKey(
-                    field("spec.operatorSpec.secrets." + name),
-                    place.path("name").asText(),
-                    place.path("key").asText()));
+        .map(place ->
+            new SecretKey(
+                field("spec.operatorSpec.secrets." + name),
+                place.path("name").asText(),
+                place.path("key").asText()));
   }
 }

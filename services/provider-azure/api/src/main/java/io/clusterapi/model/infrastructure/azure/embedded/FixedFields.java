@@ -25,9 +25,8 @@ record FixedFields(EmbeddedResource resource, Problems problems) {
     if (!field.has("fixed")) {
       field
           .children()
-          .forEach(
-              (name, child) ->
-                  compare(child, path + "." + name, before.path(name), after.path(name)));
+          .forEach((name, child) ->
+              compare(child, path + "." + name, before.path(name), after.path(name)));
     } else if (!meaning(field, before).equals(meaning(field, after))) {
       refuse(resource.field(path), before, after);
     }

@@ -67,9 +67,8 @@ final class ControlPlaneChanges {
     stored
         .at("securityProfile")
         .fieldNames()
-        .forEachRemaining(
-            feature ->
-                refuseRemoval(spec, stored, "securityProfile." + feature, "set enabled: false"));
+        .forEachRemaining(feature ->
+            refuseRemoval(spec, stored, "securityProfile." + feature, "set enabled: false"));
     String admins = "aadProfile.adminGroupObjectIDs";
     spec.refuseIf(
         spec.at(admins).isEmpty() && !stored.at(admins).isEmpty(),

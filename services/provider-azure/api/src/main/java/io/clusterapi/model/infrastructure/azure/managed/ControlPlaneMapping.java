@@ -185,10 +185,8 @@ public final class ControlPlaneMapping {
 
   private static JsonNode byName(JsonNode addons) {
     ObjectNode profiles = MappedEntry.object();
-    addons.forEach(
-        addon ->
-            profiles.set(
-                addon.path("name").asText(), addon.<ObjectNode>deepCopy().without("name")));
+    addons.forEach(addon ->
+        profiles.set(addon.path("name").asText(), addon.<ObjectNode>deepCopy().without("name")));
     return profiles;
   }
 

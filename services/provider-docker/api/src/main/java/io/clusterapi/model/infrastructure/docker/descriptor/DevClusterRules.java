@@ -36,8 +36,7 @@ record DevClusterRules(boolean template) implements Rules {
       existing
           .filter(old -> !Trees.at(old, PUBLISHED).equals(Trees.at(object, PUBLISHED)))
           .ifPresent(
-              _ ->
-                  problems.forbidden(PUBLISHED, "the provider sets this field: do not change it"));
+              _ -> problems.forbidden(PUBLISHED, "the provider sets this field: do not change it"));
     }
   }
 }

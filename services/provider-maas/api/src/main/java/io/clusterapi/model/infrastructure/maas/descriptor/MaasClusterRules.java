@@ -37,15 +37,14 @@ final class MaasClusterRules implements Rules {
     check(object.path("spec"), "spec", problems);
     NewValues.refuse(
         object, existing, one -> MaasRefusals.ofCluster(Trees.at(one, "spec"), "spec"), problems);
-    existing.ifPresent(
-        old -> {
-          if (NotCreated.mayHaveAny(old)) {
-            ChangedPaths.refuse(object, old, "spec.dnsDomain", problems);
-          }
-          if (!Trees.text(old, "spec.controlPlaneEndpoint.host").isEmpty()) {
-            ChangedPaths.refuse(object, old, "spec.controlPlaneEndpoint", problems);
-          }
-        });
+    existing.ifPresent(old -> {
+      if (NotCreated.mayHaveAny(old)) {
+        ChangedPaths.refuse(object, old, "spec.dnsDomain", problems);
+      }
+      if (!Trees.text(old, "spec.controlPlaneEndpoint.host").isEmpty()) {
+        ChangedPaths.refuse(object, old, "spec.controlPlaneEndpoint", problems);
+      }
+    });
   }
 
   static void check(JsonNode spec, String path, Problems problems) {

@@ -20,11 +20,10 @@ final class MaasLayout implements UpstreamLayout {
     for (ObjectNode cluster : objects.ofKind(clusterKind())) {
       if (cluster.at("/status/failureDomains") instanceof ObjectNode byName) {
         ArrayNode list = cluster.withObjectProperty("status").putArray("failureDomains");
-        byName.forEachEntry(
-            (name, domain) ->
-                list.addObject()
-                    .put("name", name)
-                    .put("controlPlane", domain.path("controlPlane").asBoolean()));
+        byName.forEachEntry((name, domain) ->
+            list.addObject()
+                .put("name", name)
+                .put("controlPlane", domain.path("controlPlane").asBoolean()));
       }
     }
   }
@@ -42,11 +41,10 @@ final class MaasLayout implements UpstreamLayout {
     }
     objects
         .ofKind("MaasClusterTemplate")
-        .forEach(
-            template ->
-                objects.refuse(
-                    template,
-                    "is of a kind that the upstream provider does not have.\nA MAAS cluster that uses a"
-                        + " ClusterClass cannot be moved to upstream Cluster API."));
+        .forEach(template ->
+            objects.refuse(
+                template,
+                "is of a kind that the upstream provider does not have.\nA MAAS cluster that uses a"
+                    + " ClusterClass cannot be moved to upstream Cluster API."));
   }
 }

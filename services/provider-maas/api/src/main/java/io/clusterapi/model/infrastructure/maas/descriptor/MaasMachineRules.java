@@ -32,19 +32,17 @@ final class MaasMachineRules implements Rules {
     MaasMachineSpecRules.check(object.path("spec"), "spec", problems);
     NewValues.refuse(
         object, existing, one -> MaasRefusals.ofMachine(Trees.at(one, "spec"), "spec"), problems);
-    existing.ifPresent(
-        old -> {
-          IMMUTABLE.forEach(path -> ChangedPaths.refuse(object, old, path, problems));
-          if (!Trees.text(old, "spec.systemID").isEmpty()) {
-            String advice =
-                "a MAAS machine is already allocated; to change this value, replace the Machine by using"
-                    + " a new MaasMachineTemplate";
-            FIXED_WITH_HOST.forEach(
-                path -> ChangedPaths.refuse(object, old, path, advice, problems));
-          }
-          SET_ONCE.stream()
-              .filter(path -> !Trees.text(old, path).isEmpty())
-              .forEach(path -> ChangedPaths.refuse(object, old, path, problems));
-        });
+    existing.ifPresent(old -> {
+      IMMUTABLE.forEach(path -> ChangedPaths.refuse(object, old, path, problems));
+      if (!Trees.text(old, "spec.systemID").isEmpty()) {
+        String advice =
+            "a MAAS machine is already allocated; to change this value, replace the Machine by using"
+                + " a new MaasMachineTemplate";
+        FIXED_WITH_HOST.forEach(path -> ChangedPaths.refuse(object, old, path, advice, problems));
+      }
+      SET_ONCE.stream()
+          .filter(path -> !Trees.text(old, path).isEmpty())
+          .forEach(path -> ChangedPaths.refuse(object, old, path, problems));
+    });
   }
 }

@@ -31,9 +31,8 @@ public record AddonAccount(FieldRef field, String user) {
             .valueStream()
             .flatMap(source -> readUsers(source, objects))
             .reduce((_, later) -> later)
-            .ifPresent(
-                user ->
-                    accounts.add(new AddonAccount(FieldRef.of(chart, "spec.valuesFrom"), user)));
+            .ifPresent(user ->
+                accounts.add(new AddonAccount(FieldRef.of(chart, "spec.valuesFrom"), user)));
       }
     }
     return accounts;

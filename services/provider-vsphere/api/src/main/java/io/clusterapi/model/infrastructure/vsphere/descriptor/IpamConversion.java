@@ -116,11 +116,10 @@ final class IpamConversion {
 
   private static Optional<Ip> takeAddress(Scope spec, String field) {
     return Optional.ofNullable(Trees.take(spec.node(), field))
-        .map(
-            value ->
-                Ip.parse(value.asText())
-                    .orElseThrow(
-                        () -> spec.refuse(field, "must be an IPv4 or IPv6 address", value, "")));
+        .map(value ->
+            Ip.parse(value.asText())
+                .orElseThrow(
+                    () -> spec.refuse(field, "must be an IPv4 or IPv6 address", value, "")));
   }
 
   private static void clusterFromLabel(Scope claim) {

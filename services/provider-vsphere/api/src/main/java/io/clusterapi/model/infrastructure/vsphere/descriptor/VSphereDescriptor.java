@@ -119,8 +119,7 @@ public final class VSphereDescriptor
   @Override
   public Optional<ProviderPolicy> policy() {
     return Optional.of(
-        ProviderPolicy.of(
-            this, (rights, _) -> String.join("\n", ProviderPolicy.actions(rights))));
+        ProviderPolicy.of(this, (rights, _) -> String.join("\n", ProviderPolicy.actions(rights))));
   }
 
   @Override
@@ -143,8 +142,7 @@ public final class VSphereDescriptor
                 ? List.of(UsedObject.secret(namespace, spec.at("/identityRef/name")))
                 : List.of(),
         "VSphereClusterIdentity",
-        (spec, _, identities) ->
-            List.of(UsedObject.secret(identities, spec.path("secretName"))));
+        (spec, _, identities) -> List.of(UsedObject.secret(identities, spec.path("secretName"))));
   }
 
   @Override

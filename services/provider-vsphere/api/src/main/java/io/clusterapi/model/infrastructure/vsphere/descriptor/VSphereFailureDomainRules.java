@@ -34,12 +34,11 @@ final class VSphereFailureDomainRules implements Rules {
       problems.forbidden(
           "spec.topology.networks", "cannot be used together with networkConfigurations");
     }
-    existing.ifPresent(
-        old -> {
-          for (String path : ChangedPaths.between(old.path("spec"), object.path("spec"), "spec")) {
-            problems.forbidden(
-                path, "cannot be modified; create another failure domain under another name");
-          }
-        });
+    existing.ifPresent(old -> {
+      for (String path : ChangedPaths.between(old.path("spec"), object.path("spec"), "spec")) {
+        problems.forbidden(
+            path, "cannot be modified; create another failure domain under another name");
+      }
+    });
   }
 }

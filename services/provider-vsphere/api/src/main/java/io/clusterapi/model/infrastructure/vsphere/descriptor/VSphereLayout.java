@@ -105,10 +105,8 @@ final class VSphereLayout implements UpstreamLayout {
     Schemas.of(type).prune(vm);
     if (!name(vm).equals(name(host))
         && objects.ofKind("IPAddressClaim").stream()
-            .anyMatch(
-                claim ->
-                    owners(claim)
-                        .anyMatch(owner -> owner.path("uid").asText().equals(uid(host))))) {
+            .anyMatch(claim ->
+                owners(claim).anyMatch(owner -> owner.path("uid").asText().equals(uid(host))))) {
       objects.refuse(
           host,
           ("has addresses from IP pools, and after the move the upstream provider would claim new"
@@ -122,23 +120,21 @@ final class VSphereLayout implements UpstreamLayout {
   private static void place(ObjectNode spec, ObjectNode machine, MovingObjects objects) {
     objects
         .find("VSphereDeploymentZone", "", machine.at("/spec/failureDomain").asText())
-        .ifPresent(
-            zone -> {
-              copy(zone.path("spec"), spec, "server");
-              copy(zone.at("/spec/placementConstraint"), spec, "folder", "resourcePool");
-              objects
-                  .find("VSphereFailureDomain", "", zone.at("/spec/failureDomain").asText())
-                  .ifPresent(
-                      domain -> copy(domain.at("/spec/topology"), spec, "datacenter", "datastore"));
-            });
+        .ifPresent(zone -> {
+          copy(zone.path("spec"), spec, "server");
+          copy(zone.at("/spec/placementConstraint"), spec, "folder", "resourcePool");
+          objects
+              .find("VSphereFailureDomain", "", zone.at("/spec/failureDomain").asText())
+              .ifPresent(
+                  domain -> copy(domain.at("/spec/topology"), spec, "datacenter", "datastore"));
+        });
     objects
         .beside(machine, "Cluster", machine.at("/spec/clusterName").asText())
         .flatMap(cluster -> objects.referredTo(cluster, "/spec/infrastructureRef"))
-        .ifPresent(
-            cluster ->
-                Stream.of("server", "thumbprint")
-                    .filter(field -> spec.path(field).asText().isEmpty())
-                    .forEach(field -> copy(cluster.path("spec"), spec, field)));
+        .ifPresent(cluster ->
+            Stream.of("server", "thumbprint")
+                .filter(field -> spec.path(field).asText().isEmpty())
+                .forEach(field -> copy(cluster.path("spec"), spec, field)));
   }
 
   private static void copy(JsonNode from, ObjectNode to, String... fields) {

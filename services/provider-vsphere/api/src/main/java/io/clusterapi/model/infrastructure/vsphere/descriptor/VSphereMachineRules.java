@@ -24,13 +24,12 @@ final class VSphereMachineRules implements Rules {
     // A clone is stored without these defaults. They are immutable, so a later write cannot add
     // them.
     Map.of("spec.datacenter", "*", "spec.os", "Linux")
-        .forEach(
-            (path, value) -> {
-              if (object.path("spec").isObject()
-                  && existing.filter(old -> Trees.at(old, path).isMissingNode()).isEmpty()) {
-                Trees.setDefault(object, path, value);
-              }
-            });
+        .forEach((path, value) -> {
+          if (object.path("spec").isObject()
+              && existing.filter(old -> Trees.at(old, path).isMissingNode()).isEmpty()) {
+            Trees.setDefault(object, path, value);
+          }
+        });
   }
 
   @Override
@@ -46,15 +45,14 @@ final class VSphereMachineRules implements Rules {
     existing.ifPresent(old -> immutable(old, object, MUTABLE, problems));
     existing
         .filter(old -> !Trees.text(old, "spec.providerID").isEmpty())
-        .ifPresent(
-            old ->
-                ChangedPaths.refuse(
-                    object,
-                    old,
-                    "spec.network.devices",
-                    "the virtual machine has already been cloned; to change this value, replace the Machine"
-                        + " by using a new VSphereMachineTemplate",
-                    problems));
+        .ifPresent(old ->
+            ChangedPaths.refuse(
+                object,
+                old,
+                "spec.network.devices",
+                "the virtual machine has already been cloned; to change this value, replace the Machine"
+                    + " by using a new VSphereMachineTemplate",
+                problems));
   }
 
   static void immutable(

@@ -29,15 +29,14 @@ final class VSphereVMRules implements Rules {
   public void validate(ObjectNode object, Optional<ObjectNode> existing, Problems problems) {
     VSphereFieldRules.clone(object.path("spec"), "spec", problems);
     VSphereFieldRules.windowsName(object, problems);
-    existing.ifPresent(
-        old -> {
-          List<String> mutable = new ArrayList<>(MUTABLE);
-          for (String once : new String[] {"spec.os", "spec.biosUUID"}) {
-            if (Trees.text(old, once).isEmpty()) {
-              mutable.add(once);
-            }
-          }
-          VSphereMachineRules.immutable(old, object, mutable, problems);
-        });
+    existing.ifPresent(old -> {
+      List<String> mutable = new ArrayList<>(MUTABLE);
+      for (String once : new String[] {"spec.os", "spec.biosUUID"}) {
+        if (Trees.text(old, once).isEmpty()) {
+          mutable.add(once);
+        }
+      }
+      VSphereMachineRules.immutable(old, object, mutable, problems);
+    });
   }
 }
