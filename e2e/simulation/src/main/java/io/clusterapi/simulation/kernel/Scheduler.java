@@ -179,7 +179,7 @@ public final class Scheduler {
   }
 
   static Task taskOf(Thread thread) {
-    return thread == null ? null : TASKS.get(thread.getId());
+    return thread == null ? null : TASKS.get(thread.threadId());
   }
 
   long nanoTime() {
@@ -306,14 +306,14 @@ public final class Scheduler {
   private Task register(Thread thread, VirtualProcess process) {
     Task task = new Task(thread, process);
     tasks.add(task);
-    TASKS.put(thread.getId(), task);
+    TASKS.put(thread.threadId(), task);
     return task;
   }
 
   private void forget(Task task) {
     tasks.remove(task);
     inMonitors.remove(task);
-    TASKS.remove(task.thread.getId());
+    TASKS.remove(task.thread.threadId());
   }
 
   private void requireAlive(Task me) {

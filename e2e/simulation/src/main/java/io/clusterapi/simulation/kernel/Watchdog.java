@@ -39,7 +39,9 @@ final class Watchdog {
       looks = running != null && scheduler.switches() == switches ? looks + 1 : 0;
       switches = scheduler.switches();
       long used =
-          looks == 0 ? -1 : ManagementFactory.getThreadMXBean().getThreadCpuTime(running.getId());
+          looks == 0
+              ? -1
+              : ManagementFactory.getThreadMXBean().getThreadCpuTime(running.threadId());
       idleLooks = looks > 0 && used == cpu ? idleLooks + 1 : 0;
       cpu = used;
       if (looks >= LOOKS_AT_A_BUSY_THREAD || idleLooks >= LOOKS_AT_AN_IDLE_THREAD) {
@@ -49,7 +51,7 @@ final class Watchdog {
   }
 
   private static String describe(Thread running) {
-    ThreadInfo info = threadInfo(running.getId());
+    ThreadInfo info = threadInfo(running.threadId());
     StringBuilder text = new StringBuilder("The simulation stands still in ");
     append(text, info);
     if (info.getLockOwnerId() >= 0) {

@@ -39,15 +39,16 @@ final class AwsPages<R> {
       List.of("MaxResults", "maxResults", "MaxRecords", "MaxKeys", "MaxItems", "PageSize");
 
   /** The SDK runs {@code modifyRequest} on the thread that starts the call. */
-  private static final ThreadLocal<AwsPages<?>> STARTING = new ThreadLocal<>();
+  private static final ScopedValue<AwsPages<?>> STARTING = ScopedValue.newInstance();
 
   /** Every client needs it. */
   static final ExecutionInterceptor INTERCEPTOR =
       new ExecutionInterceptor() {
         @Override
         public SdkRequest modifyRequest(Context.ModifyRequest context, ExecutionAttributes all) {
-          AwsPages<?> list = STARTING.get();
-          return list == null ? context.request() : list.continued(context.request());
+          return STARTING.isBound()
+              ? STARTING.get().continued(context.request())
+              : context.request();
         }
       };
 
@@ -85,12 +86,7 @@ final class AwsPages<R> {
   }
 
   private CompletableFuture<R> start() {
-    STARTING.set(this);
-    try {
-      return call.get();
-    } finally {
-      STARTING.remove();
-    }
+    return ScopedValue.where(STARTING, this).call(call::get);
   }
 
   private SdkRequest continued(SdkRequest request) {
