@@ -25,6 +25,7 @@ import io.clusterapi.model.move.MovingObjects;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -282,7 +283,7 @@ final class Selection {
       }
     }
     if (!ofOwners.isEmpty()) {
-      return ofOwners;
+      return Collections.unmodifiableSet(ofOwners);
     }
     String label = object.at("/metadata/labels").path(Groups.CLUSTER_NAME_LABEL).asText();
     if (!label.isEmpty()) {

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -47,7 +48,7 @@ record NetworkProbe(ApiClient api, Sandbox sandbox) {
         Aspect.POD_START.passed(
             "Test Pods with a restricted security context run on %d of %<d selected Nodes"
                 .formatted(nodes.size())));
-    return results;
+    return Collections.unmodifiableList(results);
   }
 
   private List<PodStatus> runClients(String service, List<PodStatus> servers) {

@@ -180,7 +180,7 @@ public final class Lanes {
     if (outcomes.getFirst().exitCode() == 0) {
       outcomes.addAll(run.runAll(parts.subList(1, parts.size())));
     }
-    return outcomes;
+    return Collections.unmodifiableList(outcomes);
   }
 
   /** Those of the allowed skips that did not run, or ran only in part. */

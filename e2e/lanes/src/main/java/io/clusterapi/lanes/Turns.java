@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +66,7 @@ final class Turns {
         break;
       }
     }
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   /** Before the first turn, the work begins with the commit that set the project's version. */

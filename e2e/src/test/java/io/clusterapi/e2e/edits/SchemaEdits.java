@@ -128,7 +128,7 @@ final class SchemaEdits {
     for (JsonNode delta : deltas(inner, current.path(name), path + "." + name, target, hints)) {
       found.add(required.deepCopy().set(name, delta));
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   private static JsonNode smallest(JsonNode parent, String path, String name) {

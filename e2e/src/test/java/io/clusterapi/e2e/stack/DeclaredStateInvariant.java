@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -127,7 +128,7 @@ final class DeclaredStateInvariant {
             "%s declares %d of %s and runs %s".formatted(group.id(), count, declared, versions));
       }
     }
-    return differences;
+    return Collections.unmodifiableList(differences);
   }
 
   private static List<String> versionsOf(MachineGroup group, JsonNode running) {

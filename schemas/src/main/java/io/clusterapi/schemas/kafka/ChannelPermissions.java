@@ -4,6 +4,7 @@ import io.clusterapi.schemas.KafkaPrefix;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,7 +73,7 @@ public final class ChannelPermissions {
     } catch (KafkaException _) {
       return List.of();
     }
-    return denied;
+    return Collections.unmodifiableList(denied);
   }
 
   /** Some brokers report no operations at all. */

@@ -3,6 +3,7 @@ package io.clusterapi.simulator.machine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -99,7 +100,7 @@ record CloudConfig(
             name + " item " + (commands.size() + 1) + " is neither a string nor a list");
       }
     }
-    return commands;
+    return Collections.unmodifiableList(commands);
   }
 
   private static List<FileEntry> files(Object given, UnaryOperator<String> paths) {
@@ -116,7 +117,7 @@ record CloudConfig(
       }
       files.add(file(map, files.size() + 1, paths));
     }
-    return files;
+    return Collections.unmodifiableList(files);
   }
 
   private static FileEntry file(Map<?, ?> given, int number, UnaryOperator<String> paths) {

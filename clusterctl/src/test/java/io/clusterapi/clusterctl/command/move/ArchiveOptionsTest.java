@@ -1,5 +1,6 @@
 package io.clusterapi.clusterctl.command.move;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +24,7 @@ class ArchiveOptionsTest extends CommandTest {
 
   @Test
   void aPassphraseWithNulCharactersOpensABackupButEncryptsNoNewOne() throws IOException {
-    ArchiveOptions options = withFile("correct horse\0battery\n".getBytes("UTF-8"));
+    ArchiveOptions options = withFile("correct horse\0battery\n".getBytes(UTF_8));
 
     assertThat(options.existingPassphrase(terminal(folder))).isEqualTo("correct horse\0battery");
     assertThatThrownBy(() -> options.newPassphrase(terminal(folder)))

@@ -6,6 +6,7 @@ import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
 import io.clusterapi.model.ProviderSimulation;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,7 @@ final class CloudAccess {
             "Set the environment variable %s.".formatted(ProviderCredentials.variable(key)));
       }
     }
-    return found;
+    return Collections.unmodifiableMap(found);
   }
 
   /** The settings of the temporary plane's services. */

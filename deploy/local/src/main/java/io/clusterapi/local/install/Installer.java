@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +62,7 @@ public record Installer(Installation installation, List<InstallStep> steps, Cons
                 plan.options().components().stream()
                     .map(Component::id)
                     .collect(Collectors.joining(", "))));
-    return lines;
+    return Collections.unmodifiableList(lines);
   }
 
   private static Optional<String> describeChanges(

@@ -1,6 +1,7 @@
 package io.clusterapi.e2e.fault.input;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -72,7 +73,7 @@ record Growth(List<Use> uses) {
     if (late > early * 2 + 10) {
       grown.add("warnings %d, then %d".formatted(early, late));
     }
-    return grown;
+    return Collections.unmodifiableList(grown);
   }
 
   // The most of each half, for pools shrink in any minute in which less is to be done.

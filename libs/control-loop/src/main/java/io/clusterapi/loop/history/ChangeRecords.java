@@ -14,6 +14,7 @@ import io.clusterapi.schemas.RecordKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -87,7 +88,7 @@ public final class ChangeRecords {
     if (!former.isEmpty()) {
       records.add(withKey(resource, change.setCluster(former).setType(ChangeType.LEFT).build()));
     }
-    return records;
+    return Collections.unmodifiableList(records);
   }
 
   /** The record of an object that is older than the history. */

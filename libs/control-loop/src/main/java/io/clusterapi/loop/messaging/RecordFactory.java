@@ -26,6 +26,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -172,7 +173,7 @@ final class RecordFactory {
               uid));
     }
     successor.ifPresent(entry -> records.addAll(records(entry)));
-    return records;
+    return Collections.unmodifiableList(records);
   }
 
   private List<String> topicsOfKind(String kind) {
@@ -230,7 +231,7 @@ final class RecordFactory {
     if (row.observedTopic() != null && resource.object().has("status")) {
       states.add(new State(row.observedTopic(), map(row, row.observed(), resource, meta, acts), 1));
     }
-    return states;
+    return Collections.unmodifiableList(states);
   }
 
   private List<Outgoing> tombstones(JournalEntry entry) {

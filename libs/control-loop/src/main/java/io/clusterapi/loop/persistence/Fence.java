@@ -1,5 +1,6 @@
 package io.clusterapi.loop.persistence;
 
+import io.clusterapi.loop.concurrent.OpenFutures;
 import io.clusterapi.loop.plan.ClusterKey;
 import io.clusterapi.model.move.ClusterName;
 import io.clusterapi.model.move.Move;
@@ -8,7 +9,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The namespaces in which this service stands still, because their clusters move (ADR 0032). After
@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 @ApplicationScoped
 public class Fence {
-  private final Set<CompletableFuture<?>> writes = ConcurrentHashMap.newKeySet();
+  private final OpenFutures<String> writes = new OpenFutures<>();
   private volatile Move move;
   private volatile Set<String> namespaces = Set.of();
   private volatile boolean closed;
@@ -48,7 +48,7 @@ public class Fence {
   public synchronized CompletableFuture<Void> raise(Move open) {
     move = open;
     namespaces = Set.copyOf(open.namespaces());
-    return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
+    return writes.allOf(_ -> true);
   }
 
   /** Stops the planners too. */
@@ -131,10 +131,7 @@ public class Fence {
           // The write goes on when its client leaves.
           return write
               .onTermination()
-              .invoke(() -> {
-                writes.remove(ended);
-                ended.complete(null);
-              })
+              .invoke(() -> ended.complete(null))
               .subscribeAsCompletionStage()
               .copy();
         });
@@ -144,8 +141,6 @@ public class Fence {
     if (stopsActs(namespace)) {
       throw new Moving(namespace, move.title());
     }
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    writes.add(ended);
-    return ended;
+    return writes.open(namespace);
   }
 }

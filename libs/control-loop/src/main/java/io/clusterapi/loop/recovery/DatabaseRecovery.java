@@ -4,6 +4,7 @@ import static io.clusterapi.loop.recovery.LossDetector.await;
 
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.failure.PlainWords;
+import io.clusterapi.loop.concurrent.OpenFutures;
 import io.clusterapi.loop.leadership.Ownership;
 import io.clusterapi.loop.messaging.NewerRecords;
 import io.clusterapi.loop.origin.RecordFilter;
@@ -30,10 +31,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -69,7 +68,7 @@ public class DatabaseRecovery implements HealthIndicator {
   private final Ownership ownership;
   private final ReplicaCommits commits;
   private final Semaphore wakes = new Semaphore(0);
-  private final Set<CompletableFuture<Void>> watchers = ConcurrentHashMap.newKeySet();
+  private final OpenFutures<Void> watchers = new OpenFutures<>();
 
   /** From then on the leader publishes, so its own memory tells all that Kafka could. */
   private final CompletableFuture<Void> passed = new CompletableFuture<>();
@@ -159,13 +158,12 @@ public class DatabaseRecovery implements HealthIndicator {
 
   /** Follows an order of the gateway, and answers the state after it. */
   public Uni<DatabaseState> obey(DatabaseOrder order) {
-    CompletableFuture<Void> change = new CompletableFuture<>();
-    watchers.add(change);
+    CompletableFuture<Void> change = watchers.open(null);
     return read()
         .chain(stored -> apply(order, stored, change))
         .chain(this::read)
         .map(Stored::state)
-        .eventually(() -> watchers.remove(change));
+        .eventually(() -> change.complete(null));
   }
 
   private Uni<Void> apply(DatabaseOrder order, Stored stored, CompletableFuture<Void> change) {
@@ -206,7 +204,7 @@ public class DatabaseRecovery implements HealthIndicator {
             checkChangedAt = System.nanoTime();
           }
           if (!stored.state().equals(before)) {
-            watchers.forEach(watcher -> watcher.complete(null));
+            watchers.completeAll();
             wakes.release();
           }
         });

@@ -4,6 +4,7 @@ import static io.clusterapi.loop.recovery.LossDetector.await;
 
 import io.clusterapi.failure.HealthIndicator;
 import io.clusterapi.failure.PlainWords;
+import io.clusterapi.loop.concurrent.OpenFutures;
 import io.clusterapi.loop.messaging.ConsumerRewinds;
 import io.clusterapi.loop.messaging.RecordSampler;
 import io.clusterapi.loop.messaging.TopicSetup;
@@ -21,9 +22,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -55,7 +54,7 @@ public class KafkaRecovery implements HealthIndicator {
   private final Fence fence;
   private final Semaphore wakes = new Semaphore(0);
   private final AtomicBoolean started = new AtomicBoolean();
-  private final Set<CompletableFuture<Void>> watchers = ConcurrentHashMap.newKeySet();
+  private final OpenFutures<Void> watchers = new OpenFutures<>();
 
   private volatile RecoveryState state = new RecoveryState(0, Phase.Finished, "");
   private volatile boolean leading;
@@ -113,7 +112,7 @@ public class KafkaRecovery implements HealthIndicator {
         LOG.info("Kafka is being rebuilt from the database; reconciliation is paused");
       }
       fence.setStaleViews(true);
-      watchers.forEach(watcher -> watcher.complete(null));
+      watchers.completeAll();
       wake();
     }
     return stored.underWay();
@@ -121,16 +120,13 @@ public class KafkaRecovery implements HealthIndicator {
 
   /** Completes as soon as a recovery is under way, or else after the wait. */
   public Uni<Void> watch(Duration wait) {
-    CompletableFuture<Void> watcher = new CompletableFuture<>();
-    watchers.add(watcher);
+    CompletableFuture<Void> watcher = watchers.open(null);
     if (fence.hasStaleViews()) {
       watcher.complete(null);
     }
     return Uni.createFrom()
         .completionStage(
-            watcher
-                .completeOnTimeout(null, wait.toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete((_, _) -> watchers.remove(watcher)));
+            watcher.completeOnTimeout(null, wait.toMillis(), TimeUnit.MILLISECONDS).copy());
   }
 
   void stop(@Observes ShutdownEvent event) {

@@ -2,6 +2,7 @@ package io.clusterapi.loop.runtime;
 
 import io.clusterapi.failure.PlainWords;
 import io.clusterapi.failure.ProductFault;
+import io.clusterapi.loop.concurrent.OpenFutures;
 import io.clusterapi.loop.credential.CredentialChanges;
 import io.clusterapi.loop.fairness.Rank;
 import io.clusterapi.loop.fairness.Storms;
@@ -39,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
@@ -73,7 +73,7 @@ class OperationRunner {
   private final Map<Tried, String> awaiting = new LinkedHashMap<>();
 
   /** The tries under way, also of forgotten operations, each with its cluster. */
-  private final Map<CompletableFuture<Void>, ClusterKey> underWay = new ConcurrentHashMap<>();
+  private final OpenFutures<ClusterKey> underWay = new OpenFutures<>();
 
   private final Map<String, Tried> known = new HashMap<>();
   private final OperationQueue<Tried> waiting;
@@ -167,11 +167,7 @@ class OperationRunner {
 
   /** Completes when the tries of these clusters have ended and their outcomes are reported. */
   synchronized CompletableFuture<Void> drain(Predicate<ClusterKey> clusters) {
-    return CompletableFuture.allOf(
-        underWay.entrySet().stream()
-            .filter(one -> clusters.test(one.getValue()))
-            .map(Map.Entry::getKey)
-            .toArray(CompletableFuture[]::new));
+    return underWay.allOf(clusters);
   }
 
   /** Drops the retries of these clusters. Whoever gets the clusters starts them again. */
@@ -221,8 +217,7 @@ class OperationRunner {
         forget(tried.intent.id());
         continue;
       }
-      tried.reported = new CompletableFuture<>();
-      underWay.put(tried.reported, tried.clusterKey);
+      tried.reported = underWay.open(tried.clusterKey);
       tried.active = true;
       tried.attempt++;
       tried.credentialsAsOf = changes.revision();
@@ -255,7 +250,7 @@ class OperationRunner {
         .with(verdict -> {
           if (verdict == Verdict.WAIT || !isWanted(tried)) {
             postpone(tried);
-            over(reported);
+            reported.complete(null);
           } else {
             attempt(tried, verdict);
           }
@@ -323,7 +318,10 @@ class OperationRunner {
           }
         })
         .subscribe()
-        .with(tried.rank.mark(notes.context()), _ -> over(reported), _ -> over(reported));
+        .with(
+            tried.rank.mark(notes.context()),
+            _ -> reported.complete(null),
+            _ -> reported.complete(null));
   }
 
   private void keep(Tried tried, CallNotes notes, Throwable failure) {
@@ -335,11 +333,6 @@ class OperationRunner {
     synchronized (this) {
       tried.ended = terminal || failure == null;
     }
-  }
-
-  private void over(CompletableFuture<Void> reported) {
-    underWay.remove(reported);
-    reported.complete(null);
   }
 
   private OperationHandler handler(String type) {

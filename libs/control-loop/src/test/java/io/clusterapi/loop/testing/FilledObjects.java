@@ -8,6 +8,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.Schemas;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -308,7 +309,7 @@ public final class FilledObjects {
                     .forEach(value -> objects.add(with(object, name, value))));
       }
     }
-    return objects;
+    return Collections.unmodifiableList(objects);
   }
 
   /** Each object with the value of the same rank: not all combinations, which would be too many. */

@@ -16,6 +16,7 @@ import io.clusterapi.planning.Note;
 import io.clusterapi.provider.part.Sighting;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.apache.avro.specific.SpecificRecord;
@@ -58,7 +59,7 @@ public final class Adoption<C extends HasMetadata, T extends HasMetadata>
         ClusterOwner.adoptTemplates(
             snapshot, templateType, machineType, LifecycleReason.TemplateOwned));
     dropTemplates(snapshot, cluster.get(), effects);
-    return effects;
+    return Collections.unmodifiableList(effects);
   }
 
   private void adopt(ClusterSnapshot snapshot, ClusterDesired cluster, List<Effect> effects) {

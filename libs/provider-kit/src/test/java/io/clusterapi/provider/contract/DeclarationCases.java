@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,7 @@ final class DeclarationCases {
     List<DynamicTest> all =
         new ArrayList<>(casesOf(zones.pinned(), file -> placeOrRefuse(file, zones)));
     all.add(DynamicTest.dynamicTest("a misplaced host only gets a warning", () -> misplace(zones)));
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   private static List<DynamicTest> casesOf(

@@ -8,6 +8,7 @@ import io.clusterapi.model.operations.RolloutPolicySpec;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +114,7 @@ public final class Rollouts {
     }
     Map<String, String> gates = new LinkedHashMap<>();
     spec.gates.forEach(gate -> gates.put(gate.type, gate.status == null ? "True" : gate.status));
-    return gates;
+    return Collections.unmodifiableMap(gates);
   }
 
   private static Duration duration(String text, Duration otherwise) {

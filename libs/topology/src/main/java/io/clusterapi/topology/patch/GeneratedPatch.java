@@ -7,6 +7,7 @@ import io.clusterapi.model.core.ClusterClassSpec.Patch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +75,7 @@ final class GeneratedPatch {
         steps.add(new PatchStep(patch.name, field, op, path, operation.path("value"), Set.of()));
       }
     }
-    return steps;
+    return Collections.unmodifiableList(steps);
   }
 
   private static JsonNode decode(Patch patch, String field, String base64) {

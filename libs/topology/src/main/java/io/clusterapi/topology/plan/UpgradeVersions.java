@@ -2,6 +2,7 @@ package io.clusterapi.topology.plan;
 
 import io.clusterapi.topology.extension.UpgradeRoute;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ final class UpgradeVersions {
     }
     List<String> steps = new ArrayList<>(newest.values());
     steps.add(wanted);
-    return steps;
+    return Collections.unmodifiableList(steps);
   }
 
   private static List<String> workersPlan(

@@ -7,6 +7,7 @@ import io.clusterapi.workload.api.WorkloadException;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -146,7 +147,7 @@ public final class NodeWatch implements AutoCloseable {
                 ? ComponentHealth.STALE
                 : known.getOrDefault(component, ComponentHealth.MISSING));
       }
-      return health;
+      return Collections.unmodifiableMap(health);
     }
 
     private final class AllNodes implements ListAndWatch.Receiver {

@@ -16,6 +16,7 @@ import io.clusterapi.workload.survey.Survey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +96,7 @@ final class WorkloadPreflight {
       }
     }
     if (answers.isEmpty()) {
-      return silent;
+      return Collections.unmodifiableList(silent);
     }
     RemovedApis apis = new RemovedApis(request, answers, now);
     if (silent.isEmpty()) {

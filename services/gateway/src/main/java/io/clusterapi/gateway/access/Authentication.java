@@ -14,6 +14,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -264,7 +265,7 @@ public final class Authentication {
           chain.add(known);
         }
       }
-      return chain;
+      return Collections.unmodifiableList(chain);
     } catch (SSLPeerUnverifiedException _) {
       // The client sent no certificate.
       return List.of();

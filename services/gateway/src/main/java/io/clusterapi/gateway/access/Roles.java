@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -161,7 +162,7 @@ public final class Roles implements Grants {
         rules.addAll(grant.rules());
       }
     }
-    return rules;
+    return Collections.unmodifiableList(rules);
   }
 
   @Override
@@ -255,7 +256,7 @@ public final class Roles implements Grants {
     }
     Set<String> result = new java.util.LinkedHashSet<>();
     value.forEach(item -> result.add(item.asText()));
-    return result;
+    return Collections.unmodifiableSet(result);
   }
 
   private static <E extends Enum<E>> E parseEnum(E[] values, String text, String where) {

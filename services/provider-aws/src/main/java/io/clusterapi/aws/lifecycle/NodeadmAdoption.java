@@ -16,6 +16,7 @@ import io.clusterapi.provider.lifecycle.Marks;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,7 @@ public final class NodeadmAdoption implements ClusterPlanner {
             .sharedNamed(NodeadmConfig.class, name)
             .filter(config -> isAdoptable(config, user))
             .ifPresent(config -> effects.add(adopt(config, user, snapshot))));
-    return effects;
+    return Collections.unmodifiableList(effects);
   }
 
   /** A MachinePool from a backup has a new UID, and takes over from the owner of its name. */

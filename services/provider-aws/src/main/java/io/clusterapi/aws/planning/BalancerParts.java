@@ -16,6 +16,7 @@ import io.clusterapi.model.infrastructure.aws.Partitions;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.Parts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -238,7 +239,7 @@ final class BalancerParts {
               .dependsOn(which.key(KEY_LOAD_BALANCER))
               .lookedUp());
     }
-    return specs;
+    return Collections.unmodifiableList(specs);
   }
 
   private PartSpec network(List<String> subnets, String group) {
@@ -299,7 +300,7 @@ final class BalancerParts {
     if (declared.additionalSecurityGroups != null) {
       groups.addAll(declared.additionalSecurityGroups);
     }
-    return groups;
+    return Collections.unmodifiableList(groups);
   }
 
   private String name() {

@@ -5,6 +5,7 @@ import io.clusterapi.model.infrastructure.aws.AWSCluster;
 import io.clusterapi.model.infrastructure.aws.IngressRule;
 import io.clusterapi.model.infrastructure.aws.NetworkSpec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -151,7 +152,7 @@ public final class SecurityRules {
       // Nothing translates IPv6 addresses: nodes come with their own.
       rules.add(from("Kubernetes API from the VPC", port, port, ipv6Ranges));
     }
-    return rules;
+    return Collections.unmodifiableList(rules);
   }
 
   private List<String> nats() {

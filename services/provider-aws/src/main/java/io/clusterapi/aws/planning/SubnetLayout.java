@@ -9,6 +9,7 @@ import io.clusterapi.provider.part.PartPhase;
 import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,7 @@ public final class SubnetLayout {
       subnets.add(derived(publics.get(i), zones.get(i), Use.PUBLIC));
       subnets.add(derived(blocks.get(i + 1), zones.get(i), Use.PRIVATE));
     }
-    return subnets;
+    return Collections.unmodifiableList(subnets);
   }
 
   /**

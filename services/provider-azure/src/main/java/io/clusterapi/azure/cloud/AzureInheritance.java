@@ -18,6 +18,7 @@ import io.clusterapi.provider.part.Parts;
 import io.clusterapi.provider.part.UpstreamObject;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ public final class AzureInheritance implements Inheritance {
                     "disk-" + disk.path("name").asText(),
                     ArmType.DISK.part(),
                     PartOutcome.ready(disk.at("/managedDisk/id").asText(), Map.of()))));
-    return named;
+    return Collections.unmodifiableList(named);
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.model.infrastructure.azure.NetworkSpec.VnetPeeringSpec;
 import io.clusterapi.provider.part.PartSpec;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The zone with the name of a private API server, its record, and its links to networks. */
@@ -56,7 +57,7 @@ final class PrivateDns {
                 Json.object("properties", record))
             .dependsOn(PartKeys.KEY_DNS_ZONE)
             .after(PartKeys.KEY_API_BALANCER));
-    return specs;
+    return Collections.unmodifiableList(specs);
   }
 
   private PartSpec link(String network, String networkId) {

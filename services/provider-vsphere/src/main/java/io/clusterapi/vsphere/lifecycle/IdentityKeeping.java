@@ -13,6 +13,7 @@ import io.clusterapi.provider.part.Parts;
 import io.clusterapi.provider.part.RefusedCredentials;
 import io.clusterapi.vsphere.planning.PartKinds;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,7 +49,7 @@ public final class IdentityKeeping implements ClusterPlanner {
         }
       }
     }
-    return effects;
+    return Collections.unmodifiableList(effects);
   }
 
   private static Optional<VSphereCluster> user(

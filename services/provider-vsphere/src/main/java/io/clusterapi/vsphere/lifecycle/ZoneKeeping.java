@@ -12,6 +12,7 @@ import io.clusterapi.planning.Note;
 import io.clusterapi.provider.lifecycle.HostRequest;
 import io.clusterapi.provider.lifecycle.Marks;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +57,7 @@ public final class ZoneKeeping implements ClusterPlanner {
         }
       }
     }
-    return effects;
+    return Collections.unmodifiableList(effects);
   }
 
   private static boolean uses(VSphereDeploymentZone zone, ClusterSnapshot snapshot) {

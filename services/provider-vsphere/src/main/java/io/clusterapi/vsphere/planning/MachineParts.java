@@ -11,6 +11,7 @@ import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
 import io.clusterapi.provider.part.Parts;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -222,7 +223,7 @@ public final class MachineParts {
         named.put(netplan(name), value);
       }
     });
-    return named;
+    return Collections.unmodifiableMap(named);
   }
 
   /**

@@ -25,6 +25,7 @@ import io.clusterapi.simulator.cloud.PublishedImage;
 import io.clusterapi.simulator.cloud.Resource;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -339,7 +340,7 @@ public final class InstanceLaunch {
       made.add(
           attach(call, instance, wanted.get(i).number("DeviceIndex").orElse(i), wanted.get(i)));
     }
-    return made;
+    return Collections.unmodifiableList(made);
   }
 
   private static Resource attach(Call call, String instance, int device, Parameters given) {

@@ -7,6 +7,7 @@ import io.clusterapi.simulator.workload.store.ObjectStore;
 import io.clusterapi.simulator.workload.store.StoredObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,7 +47,7 @@ final class Configuration {
     for (var entry : object.path("binaryData").properties()) {
       entries.put(entry.getKey(), Base64.getMimeDecoder().decode(entry.getValue().asText()));
     }
-    return entries;
+    return Collections.unmodifiableMap(entries);
   }
 
   /** The value that a reference to a key names; empty when it is absent and optional. */

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -186,7 +187,7 @@ final class PodVolumes {
         Map<String, byte[]> files =
             new TreeMap<>(configuration.files("configmap", source.path("name").asText(), source));
         files.replaceAll((_, bytes) -> translated(bytes));
-        return files;
+        return Collections.unmodifiableMap(files);
       }
       case "downwardAPI" -> {
         Map<String, byte[]> files = new TreeMap<>();
@@ -194,7 +195,7 @@ final class PodVolumes {
           String value = PodFields.value(pod, item.at("/fieldRef/fieldPath").asText());
           files.put(item.path("path").asText(), value.getBytes(StandardCharsets.UTF_8));
         }
-        return files;
+        return Collections.unmodifiableMap(files);
       }
       case "serviceAccountToken" -> {
         String audience = source.path("audience").asText();

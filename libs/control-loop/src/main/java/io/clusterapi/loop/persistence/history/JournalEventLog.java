@@ -26,9 +26,9 @@ public class JournalEventLog implements EventLog {
       where j.notes is not null and (cardinality($1::text[]) = 0 or j.namespace = any($1))
       group by 1, 2, 3, 4, 5, 6
       order by revision desc
-      limit\s\
+      limit %d
       """
-          + MOST;
+          .formatted(MOST);
 
   /** Reads only the notes of objects that changed since the revision. */
   private static final String NEWS =

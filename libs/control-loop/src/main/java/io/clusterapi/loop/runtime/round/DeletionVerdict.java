@@ -66,7 +66,7 @@ record DeletionVerdict(Optional<Effect.Update> update, boolean deletes) {
                   "this object is not deleted with its owner, because a protected Cluster needs it"),
               false);
     }
-    return origin == Origin.PLANNER ? DELETE : holdIfCredential(stored, snapshot);
+    return origin == Origin.PLANNER ? DELETE : holdIfCredential(stored);
   }
 
   private static boolean isProtected(
@@ -93,7 +93,7 @@ record DeletionVerdict(Optional<Effect.Update> update, boolean deletes) {
   }
 
   /** A Secret with a controller was generated for that controller alone. */
-  private static DeletionVerdict holdIfCredential(StoredResource stored, ClusterSnapshot snapshot) {
+  private static DeletionVerdict holdIfCredential(StoredResource stored) {
     ObjectNode object = stored.object();
     if (!ObjectReferences.findNeed(stored.kind()).equals(Optional.of(Need.CREDENTIALS))
         || object

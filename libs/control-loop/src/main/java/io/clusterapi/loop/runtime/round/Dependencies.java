@@ -9,6 +9,7 @@ import io.clusterapi.loop.runtime.snapshot.WorkingSnapshot;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -120,7 +121,7 @@ public final class Dependencies {
         uids.add(held.stored().uid());
       }
     }
-    return uids;
+    return Collections.unmodifiableList(uids);
   }
 
   private static boolean readsTheSame(Controller<?> controller, Object before, Object now) {

@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -167,7 +168,7 @@ final class RoundEffects {
     if (verdict.deletes()) {
       changes.addAll(recordChange(snapshot.delete(uid), because, cause));
     }
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   private List<Change> recordChange(Optional<HasMetadata> change, Note because, String cause) {
@@ -185,7 +186,7 @@ final class RoundEffects {
     List<Change> changes = new ArrayList<>();
     changes.add(modification(before, change.get(), cause));
     changes.addAll(collectOrphans(uid));
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   /** The change of an object. It has no earlier state if the object is gone or has moved. */
@@ -261,7 +262,7 @@ final class RoundEffects {
                 ""));
       }
     }
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   private void send(Effect.Send send) {

@@ -6,6 +6,7 @@ import io.clusterapi.model.conditions.Conditions;
 import io.clusterapi.model.rollout.ReplacingFields;
 import io.clusterapi.model.rollout.RolloutAnnotations;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,7 @@ public final class HeldEdits {
             && Conditions.isTrue(Conditions.read(old), "Paused"))) {
       warnings.add(title + " is paused. This edit is applied to the Machines when you resume it");
     }
-    return warnings;
+    return Collections.unmodifiableList(warnings);
   }
 
   /** Whether a warning only leads to clusterctl, whose commands explain that hold themselves. */

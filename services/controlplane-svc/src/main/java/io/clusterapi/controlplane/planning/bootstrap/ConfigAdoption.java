@@ -15,6 +15,7 @@ import io.clusterapi.model.Mapper;
 import io.clusterapi.model.bootstrap.KubeadmConfig;
 import io.clusterapi.planning.Note;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,7 +54,7 @@ public final class ConfigAdoption implements ClusterPlanner {
             .ifPresent(effects::add);
       }
     }
-    return effects;
+    return Collections.unmodifiableList(effects);
   }
 
   private static Optional<Effect> adopt(Reference reference, Meta user, ClusterSnapshot snapshot) {

@@ -17,6 +17,7 @@ import io.clusterapi.model.controlplane.KubeadmControlPlane;
 import io.clusterapi.planning.Note;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.apache.avro.specific.SpecificRecord;
@@ -45,7 +46,7 @@ public final class Adoption implements ClusterPlanner {
             KubeadmConfigTemplate.class,
             KubeadmConfig.class,
             ControlPlaneReason.Adopted));
-    return effects;
+    return Collections.unmodifiableList(effects);
   }
 
   private static Optional<Effect> adoptControlPlane(

@@ -16,6 +16,7 @@ import io.clusterapi.model.controlplane.KubeadmControlPlaneStatus;
 import io.clusterapi.model.runtime.InPlaceMarks;
 import io.clusterapi.planning.MachineChange;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,6 +69,6 @@ public final class ControlPlaneForecast implements MachineForecast<KubeadmContro
     if (staying.size() < wanted) {
       changes.add(MachineChange.creation(wanted - staying.size(), scaling));
     }
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 }

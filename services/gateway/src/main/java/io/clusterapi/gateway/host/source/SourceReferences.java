@@ -1,6 +1,7 @@
 package io.clusterapi.gateway.host.source;
 
 import io.clusterapi.gateway.reference.Source;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -23,7 +24,7 @@ final class SourceReferences {
         source -> counts.computeIfPresent(source, (_, count) -> count == 1 ? null : count - 1));
     Set<Source> affected = new HashSet<>(sources);
     affected.addAll(before);
-    return affected;
+    return Collections.unmodifiableSet(affected);
   }
 
   boolean hasObject(String object) {

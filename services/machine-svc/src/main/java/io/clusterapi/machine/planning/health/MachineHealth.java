@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -278,7 +279,7 @@ record MachineHealth(
                         since.plusSeconds(rule.timeoutSeconds))));
       }
     }
-    return findings;
+    return Collections.unmodifiableList(findings);
   }
 
   /** Empty when the Node has not reported the condition. */

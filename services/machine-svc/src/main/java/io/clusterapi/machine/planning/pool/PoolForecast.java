@@ -11,6 +11,7 @@ import io.clusterapi.model.core.Machine;
 import io.clusterapi.model.core.MachinePool;
 import io.clusterapi.planning.MachineChange;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The Machines that a MachinePool would create, replace or delete. */
@@ -53,6 +54,6 @@ public final class PoolForecast implements MachineForecast<MachinePool> {
                 machine.getMetadata().getName(), RolloutReasons.version(own, version)));
       }
     }
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 }

@@ -28,6 +28,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -207,7 +208,7 @@ public final class PoolMachines {
     }
     scope.remember(scope.memory().withMissingSince(missingSince));
     createMissing(machines, scope);
-    return listed;
+    return Collections.unmodifiableList(listed);
   }
 
   /**

@@ -24,6 +24,7 @@ import io.clusterapi.planning.Obstacle;
 import io.clusterapi.rollout.RolloutReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class PreflightChecks {
             .ifPresent(failing::add);
       }
     }
-    return failing;
+    return Collections.unmodifiableList(failing);
   }
 
   /**

@@ -17,6 +17,7 @@ import io.clusterapi.provider.check.planning.Inquiry;
 import io.clusterapi.provider.check.planning.Probe;
 import io.clusterapi.provider.part.Account;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +130,7 @@ public record AksCheck(
                   "AKS needs a pool of mode System, and the manifests have none",
                   "Add a System pool and its MachinePool"));
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   private Stream<String> declaredIds() {
