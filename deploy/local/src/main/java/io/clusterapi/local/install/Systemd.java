@@ -97,11 +97,10 @@ public record Systemd(InstallLayout layout, Host host) {
       }
       host.run("journalctl", "--sync");
       String log = host.run("journalctl", "--quiet", "--output=cat", "--unit=" + unit).output();
+      // The first line only announces the start.
       return Optional.of(
-          (log + result.output())
-              .replace(unit + ": ", "")
-              .lines()
-              .filter(line -> !line.startsWith("Starting "))
+          Stream.concat(log.lines().skip(1), result.output().lines())
+              .map(line -> line.replace(unit + ": ", ""))
               .limit(2)
               .collect(Collectors.joining("; ", "\"", "\".")));
     } finally {

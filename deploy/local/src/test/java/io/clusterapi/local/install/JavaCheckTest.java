@@ -34,7 +34,7 @@ class JavaCheckTest {
       } else if (line.contains("DropInPaths") && line.endsWith("capi-gateway.service")) {
         return new Result(0, root.resolve("override.conf") + "\n");
       } else if (line.startsWith("journalctl")) {
-        return new Result(0, "Failed at step EXEC\n");
+        return new Result(0, "Starting Check of Java...\nFailed at step EXEC\n");
       } else if (line.startsWith("getent")) {
         return new Result(userExists ? 0 : 2, "");
       }
