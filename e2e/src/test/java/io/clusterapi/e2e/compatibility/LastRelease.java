@@ -101,31 +101,11 @@ public final class LastRelease {
     return new Output(exitCode, out.toString(), err.toString());
   }
 
-  /**
-   * Returns a checkout of the release with all its programs, built from Git's history in {@code
-   * scratch}. The property {@code capi.e2e.newest-release} names one that is built already.
-   */
-  public static Path build(Path scratch) throws IOException {
-    String checkout = System.getProperty("capi.e2e.newest-release", "");
-    if (!checkout.isEmpty()) {
-      return Path.of(checkout).toAbsolutePath();
-    }
-    String script =
-        """
-        git cat-file -e "$1" || {
-          echo "This clone lacks the release's commit $1. Run: git fetch --unshallow"
-          exit 1
-        }
-        git archive "$1" | tar -x -C "$2"
-        cd "$2"
-        mvn -B -ntp -q -Pprograms package -DskipTests
-        """;
-    String commit = Manual.text(DIRECTORY.resolve("commit.txt")).strip();
-    String target = Files.createDirectories(scratch).toString();
-    Commands.run(
-        new ProcessBuilder("bash", "-eo", "pipefail", "-c", script, "bash", commit, target)
-            .directory(Settings.root().toFile()));
-    return scratch.toAbsolutePath();
+  /** A checkout of the release with all its programs, which is built from Git history once. */
+  public static Path build() {
+    String output =
+        Commands.run(new ProcessBuilder(DIRECTORY.resolveSibling("build-last-release").toString()));
+    return Path.of(output.lines().toList().getLast());
   }
 
   static Bundle parse(String manifest) {

@@ -46,7 +46,7 @@ class ReleasedUpgradeTest {
   @Test
   void noMachineIsReplacedOrLostOnTheWayUpAndBack(@TempDir Path scratch) throws Exception {
     assertThat(WorkloadCluster.kubectl()).as("kubectl on the PATH").isPresent();
-    Path release = LastRelease.build(scratch.resolve("release"));
+    Path release = LastRelease.build();
     releasedClusterctl = findClusterctl(release);
     Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "released-");
     try (BusyInstallation started = new BusyInstallation(folder, own -> addRelease(own, release))) {

@@ -86,8 +86,8 @@ class TutorialInAPackageTest {
 
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-  void theLastReleasesTutorialWorksWithItsOwnClusterctl(@TempDir Path scratch) throws Exception {
-    Path program = LastRelease.build(scratch).resolve("clusterctl");
+  void theLastReleasesTutorialWorksWithItsOwnClusterctl() throws Exception {
+    Path program = LastRelease.build().resolve("clusterctl");
     Files.move(unpacked.resolve("examples"), unpacked.resolve("current-examples"));
     Files.createSymbolicLink(unpacked.resolve("examples"), LastRelease.EXAMPLES);
 

@@ -58,7 +58,7 @@ class RealUpgradeTest {
   @BeforeAll
   @Timeout(40 * 60)
   static void bootstrapTheRelease() throws IOException {
-    release = LastRelease.build(folder.resolve("release"));
+    release = LastRelease.build();
     shell = Shell.in(folder);
     cluster = new RealCluster("real-upgrade-");
     cluster.bootstrap(release, "--skip-scaling");

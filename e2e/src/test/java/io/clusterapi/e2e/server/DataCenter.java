@@ -164,7 +164,7 @@ final class DataCenter implements BeforeAllCallback, AfterEachCallback, AfterAll
 
   /** The Debian package of the last release, as that release's own code writes it. */
   Path debOfLastRelease() throws IOException {
-    Path checkout = LastRelease.build(directory.resolve("last-release"));
+    Path checkout = LastRelease.build();
     Path output = Files.createDirectory(shared().resolve("last-release"));
     Path program =
         Files.writeString(
