@@ -9,6 +9,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.OperationKinds;
 import io.clusterapi.model.PlannerAnnotations;
 import io.clusterapi.model.ProviderCatalog;
+import io.clusterapi.model.ProviderGrant;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.move.MoveEntry;
 import io.clusterapi.model.move.MovingObjects;
@@ -168,6 +169,7 @@ final class Exported {
     return OWN_ANNOTATIONS.contains(annotation)
         || PlannerAnnotations.ALL.contains(annotation)
         || (annotation.startsWith("capi.clusterapi.io/")
-            && !annotation.equals(UsedSecrets.RESTRICTED_BY));
+            && !annotation.equals(UsedSecrets.RESTRICTED_BY)
+            && !annotation.equals(ProviderGrant.MISSING));
   }
 }

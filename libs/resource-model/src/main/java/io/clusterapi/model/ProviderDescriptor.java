@@ -99,6 +99,11 @@ public interface ProviderDescriptor {
     return Optional.empty();
   }
 
+  /** What tenants may use only with a grant: its own credentials, files and roles. */
+  default List<ProviderGrant> grants() {
+    return List.of();
+  }
+
   /** The rights that the provider needs; empty when its cloud has no rights to choose. */
   default Optional<ProviderPolicy> policy() {
     return Optional.empty();

@@ -26,12 +26,8 @@ import io.clusterapi.gateway.recovery.DatabaseCoordinator;
 import io.clusterapi.gateway.recovery.DatabaseEndpoint;
 import io.clusterapi.gateway.recovery.RecoveryCoordinator;
 import io.clusterapi.gateway.recovery.RecoveryEndpoint;
-import io.clusterapi.gateway.reference.AccessRights;
 import io.clusterapi.gateway.reference.NamedSources;
-import io.clusterapi.gateway.reference.OperationRights;
-import io.clusterapi.gateway.reference.PoolRights;
-import io.clusterapi.gateway.reference.ReferenceRights;
-import io.clusterapi.gateway.reference.TopologyWriters;
+import io.clusterapi.gateway.reference.ReferenceReviews;
 import io.clusterapi.gateway.routing.FeatureLevels;
 import io.clusterapi.gateway.routing.MoveSteps;
 import io.clusterapi.gateway.routing.OwnerConnections;
@@ -109,20 +105,14 @@ public class GatewayRoutes {
         new Authorization(
             Roles.read(rolesFile), stored, host.cluster().map(HostCluster::authorizer));
     NamedSources naming = NamedSources.read(config);
-    List<UserReview> reviews = new ArrayList<>();
-    reviews.add(new OperationRights(authorization));
-    reviews.add(new AccessRights(authorization));
+    List<UserReview> reviews =
+        new ArrayList<>(
+            ReferenceReviews.list(
+                authorization, naming, connections.forwarding()::send, checkReferences));
     reviews.add(
         new IdentityUsers(
             authorization,
             (owner, request) -> connections.client().call(owner, ObjectUser.CALL, request)));
-    if (checkReferences) {
-      reviews.addAll(
-          List.of(
-              new ReferenceRights(authorization, naming),
-              new PoolRights(authorization),
-              new TopologyWriters(authorization)));
-    }
     Gateway gateway =
         new Gateway(
             new Gateway.Parts(

@@ -24,10 +24,12 @@ import io.clusterapi.topology.health.ObjectExpression;
 import io.clusterapi.topology.plan.AddonLabels;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.GrantRestriction;
 import io.clusterapi.topology.plan.SecretRestriction;
 import io.clusterapi.topology.plan.TemplateKey;
 import io.clusterapi.topology.plan.TopologyFailure;
 import io.clusterapi.topology.plan.TopologyNames;
+import io.clusterapi.topology.plan.TopologyPlan;
 import io.clusterapi.topology.plan.TopologyPlanner;
 import io.clusterapi.topology.variable.ObsoleteDefaults;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -157,12 +159,10 @@ public final class Proposal {
     inputs.addAll(templates.values());
     try {
       List<ObjectNode> before = objects(cluster, spec);
-      return new PlannedCluster(
-          cluster,
-          spec,
-          TopologyPlanner.planFinalState(cluster, spec, templates, CurrentTopology.of(before)),
-          before,
-          SecretRestriction.find(inputs));
+      TopologyPlan plan =
+          TopologyPlanner.planFinalState(cluster, spec, templates, CurrentTopology.of(before));
+      GrantRestriction.check(plan.apply(), inputs, before);
+      return new PlannedCluster(cluster, spec, plan, before, SecretRestriction.find(inputs));
     } catch (ExternalPatches.Unanswered _) {
       throw PlanUnavailable.ofExternal("upgrade plan");
     } catch (TopologyFailure e) {

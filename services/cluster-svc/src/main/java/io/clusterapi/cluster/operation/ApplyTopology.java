@@ -29,6 +29,7 @@ import io.clusterapi.rollout.ClusterRollout;
 import io.clusterapi.topology.explain.TopologyChange;
 import io.clusterapi.topology.plan.ClassInUse;
 import io.clusterapi.topology.plan.CurrentTopology;
+import io.clusterapi.topology.plan.GrantRestriction;
 import io.clusterapi.topology.plan.PartRollout;
 import io.clusterapi.topology.plan.SecretRestriction;
 import io.clusterapi.topology.plan.TemplateKey;
@@ -190,7 +191,7 @@ class ApplyTopology implements OperationHandler {
     inputs.addAll(templates.values());
     return planning
         .plan(cluster, clusterClass, templates, before)
-        .call(plan -> checkSecrets(plan, inputs, before))
+        .call(plan -> checkWriters(plan, inputs, before))
         .call(this::checkForeignObjects)
         .chain(plan -> {
           Optional<ClusterRollout> state =
@@ -227,12 +228,12 @@ class ApplyTopology implements OperationHandler {
         .chain(this::preview)
         .chain(previews ->
             threads.run(namespace, () -> new TopologyHold(next, last, before, previews, state)))
-        .call(hold -> checkSecrets(hold.plan(), inputs, before))
+        .call(hold -> checkWriters(hold.plan(), inputs, before))
         .map(hold -> new Decision(hold.plan(), hold::report));
   }
 
-  /** Fails before any object is applied, if the plan uses a Secret beyond its writers' rights. */
-  Uni<Void> checkSecrets(TopologyPlan plan, List<ObjectNode> inputs, List<ObjectNode> before) {
+  /** Fails before any object is applied, if the plan uses more than its writers may. */
+  Uni<Void> checkWriters(TopologyPlan plan, List<ObjectNode> inputs, List<ObjectNode> before) {
     List<Uni<ObjectNode>> checks = new ArrayList<>();
     SecretRestriction.find(inputs)
         .ifPresent(restriction -> {
@@ -244,7 +245,9 @@ class ApplyTopology implements OperationHandler {
                     .invoke(planned -> restriction.requireUnchanged(planned, before)));
           }
         });
-    return joinAll(checks).replaceWithVoid();
+    return joinAll(checks)
+        .invoke(() -> GrantRestriction.check(plan.apply(), inputs, before))
+        .replaceWithVoid();
   }
 
   /** Fails before any object is applied, if the host would refuse a foreign object. */

@@ -84,7 +84,7 @@ class SettleTopology implements HeldTopologies {
     Cluster undeferred = TopologyCatchUp.withoutDeferrals(cluster);
     for (int step = 0; step < MOST_STEPS; step++) {
       TopologyCatchUp catchUp = read(undeferred, clusterClass, templates);
-      get(topology.checkSecrets(catchUp.plan(), inputs, catchUp.stored()));
+      get(topology.checkWriters(catchUp.plan(), inputs, catchUp.stored()));
       get(topology.applyPlan(catchUp.plan(), namespace, List.of()));
       if (!catchUp.advances()) {
         break;

@@ -10,6 +10,7 @@ import io.clusterapi.model.AccessKinds;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
+import io.clusterapi.model.ProviderGrant;
 import io.clusterapi.model.operations.AccessGrant;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import java.util.stream.Collectors;
  *   role: edit              # view, edit or admin
  *   secrets: none           # none, read or write; default none, for admin write
  *   access: [view, edit]    # the roles that they may take in workload clusters
+ *   use: [aws]              # the providers' own credentials, files and roles that they may use
  * - users: [flux]
  *   namespaces: [team-a]
  *   impersonate:            # the identities that the user may take; "*" for all
@@ -123,14 +125,16 @@ public final class Roles implements Grants {
       }
       Set<String> namespaces = readStrings(node, "namespaces", where);
       Map<String, Set<String>> impersonate = readImpersonation(node, where + ".impersonate");
+      Set<String> use = readProviderGrants(node, where);
       if (namespaces.isEmpty()
-          && (impersonate.isEmpty() || impersonate.containsKey("serviceaccounts"))) {
+          && ((impersonate.isEmpty() && (use.isEmpty() || node.has("role") || node.has("access")))
+              || impersonate.containsKey("serviceaccounts"))) {
         throw new IllegalStateException(
             where + ".namespaces: expected names or \"*\", found nothing");
       }
       Set<String> access = readStrings(node, "access", where);
       Role role =
-          node.has("role") || (impersonate.isEmpty() && access.isEmpty())
+          node.has("role") || (impersonate.isEmpty() && access.isEmpty() && use.isEmpty())
               ? parseEnum(Role.values(), node.path("role").asText(""), where + ".role")
               : Role.NONE;
       SecretAccess secrets =
@@ -139,6 +143,7 @@ public final class Roles implements Grants {
               : defaultSecrets(role);
       grants.add(new Grant(users, groups, namespaces, rulesOf(role, secrets)));
       grants.add(new Grant(users, groups, namespaces, rulesOfAccess(access)));
+      grants.add(new Grant(users, groups, Set.of(Rule.ANY), rulesOfUse(use)));
       // The namespaces limit service accounts. All other identities go by name alone.
       impersonate.forEach((resource, names) ->
           grants.add(
@@ -215,6 +220,26 @@ public final class Roles implements Grants {
                 Groups.OPERATIONS,
                 "accessgrants",
                 Set.of()));
+  }
+
+  private static List<Rule> rulesOfUse(Set<String> names) {
+    return names.isEmpty()
+        ? List.of()
+        : List.of(
+            Rule.of(
+                List.of(ProviderGrant.VERB), Groups.INFRASTRUCTURE, ProviderGrant.RESOURCE, names));
+  }
+
+  private static Set<String> readProviderGrants(JsonNode node, String where) {
+    Set<String> names = readStrings(node, "use", where);
+    for (String name : names) {
+      List<String> known = ProviderGrant.all().stream().map(ProviderGrant::name).toList();
+      if (!known.contains(name.split(":", 2)[0])) {
+        throw new IllegalStateException(
+            "%s.use: expected one of %s, found \"%s\"".formatted(where, known, name));
+      }
+    }
+    return names;
   }
 
   private static List<Rule> rulesOfImpersonation(String resource, Set<String> names) {

@@ -7,6 +7,7 @@ import io.clusterapi.gateway.access.Authorization;
 import io.clusterapi.gateway.api.ApiCall;
 import io.clusterapi.gateway.api.UserReview;
 import io.clusterapi.gateway.api.WriteReview;
+import io.clusterapi.model.ProviderGrant;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.conversion.Conversion;
 import io.clusterapi.model.core.WorkerKind;
@@ -53,8 +54,7 @@ public final class TopologyWriters implements UserReview {
 
     private static Optional<String> findWriter(Change change) {
       JsonNode old = change.oldObject() == null ? MissingNode.getInstance() : change.oldObject();
-      JsonNode inputs = readInputs(change.object());
-      if (!inputs.isMissingNode() && !inputs.equals(readInputs(old))) {
+      if (changesInputs(change)) {
         return Optional.of(change.call().user().name());
       }
       return Optional.ofNullable(
@@ -66,38 +66,48 @@ public final class TopologyWriters implements UserReview {
       marked.withObject("/metadata/annotations").put(UsedSecrets.RESTRICTED_BY, writer);
       return change.withObject(marked);
     }
+  }
 
-    /** The fields from which a topology is planned; missing for a Cluster without a class. */
-    private static JsonNode readInputs(JsonNode written) {
-      if (written.isMissingNode()) {
-        return written;
-      }
-      ObjectNode object = Conversion.toStorage(written.deepCopy());
-      if (!object.path("kind").asText().equals("Cluster")) {
-        return object.path("spec");
-      }
-      if (!object.at("/spec/topology").isObject()) {
-        return MissingNode.getInstance();
-      }
-      // Patches read the labels and annotations as builtin variables.
-      ObjectNode annotations = object.withObject("/metadata/annotations");
-      annotations.remove(
-          List.of(UsedSecrets.RESTRICTED_BY, "kubectl.kubernetes.io/last-applied-configuration"));
-      removeReplicas(object.at("/spec/topology/controlPlane"));
-      for (WorkerKind kind : WorkerKind.values()) {
-        kind.entries(object.at("/spec/topology")).forEach(Marking::removeReplicas);
-      }
-      return object
-          .arrayNode()
-          .add(object.path("spec"))
-          .add(object.withObject("/metadata/labels"))
-          .add(annotations);
+  /** Whether a write changes a field from which a topology is planned. */
+  static boolean changesInputs(WriteReview.Change change) {
+    JsonNode old = change.oldObject() == null ? MissingNode.getInstance() : change.oldObject();
+    JsonNode inputs = readInputs(change.object());
+    return !inputs.isMissingNode() && !inputs.equals(readInputs(old));
+  }
+
+  /** The fields from which a topology is planned; missing for a Cluster without a class. */
+  private static JsonNode readInputs(JsonNode written) {
+    if (written.isMissingNode()) {
+      return written;
     }
+    ObjectNode object = Conversion.toStorage(written.deepCopy());
+    if (!object.path("kind").asText().equals("Cluster")) {
+      return object.path("spec");
+    }
+    if (!object.at("/spec/topology").isObject()) {
+      return MissingNode.getInstance();
+    }
+    // Patches read the labels and annotations as builtin variables.
+    ObjectNode annotations = object.withObject("/metadata/annotations");
+    annotations.remove(
+        List.of(
+            UsedSecrets.RESTRICTED_BY,
+            ProviderGrant.MISSING,
+            "kubectl.kubernetes.io/last-applied-configuration"));
+    removeReplicas(object.at("/spec/topology/controlPlane"));
+    for (WorkerKind kind : WorkerKind.values()) {
+      kind.entries(object.at("/spec/topology")).forEach(TopologyWriters::removeReplicas);
+    }
+    return object
+        .arrayNode()
+        .add(object.path("spec"))
+        .add(object.withObject("/metadata/labels"))
+        .add(annotations);
+  }
 
-    private static void removeReplicas(JsonNode part) {
-      if (part instanceof ObjectNode fields) {
-        fields.remove("replicas");
-      }
+  private static void removeReplicas(JsonNode part) {
+    if (part instanceof ObjectNode fields) {
+      fields.remove("replicas");
     }
   }
 }

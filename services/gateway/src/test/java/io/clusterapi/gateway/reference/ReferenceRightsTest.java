@@ -283,7 +283,7 @@ class ReferenceRightsTest {
     assertThat(refusal(WRITER, kind, changed, old)).contains("Secret team/private");
   }
 
-  private static JsonNode readSchema(Kind kind) throws IOException {
+  static JsonNode readSchema(Kind kind) throws IOException {
     try (InputStream in =
         Kind.class.getResourceAsStream("/crds/" + kind.resourceName() + ".yaml")) {
       return new ObjectMapper(new YAMLFactory())

@@ -20,6 +20,7 @@ import io.clusterapi.model.Groups;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.PlannerAnnotations;
+import io.clusterapi.model.ProviderGrant;
 import io.clusterapi.model.UsedSecrets;
 import io.clusterapi.model.core.Cluster;
 import io.clusterapi.model.core.ClusterClass;
@@ -210,7 +211,9 @@ public record TopologyState(
 
   /** A plan that the mark of a restricted writer has stopped is due again when the mark goes. */
   private static String restriction(Map<String, String> annotations) {
-    return sorted(annotations).containsKey(UsedSecrets.RESTRICTED_BY) ? " restricted" : "";
+    Map<String, String> marks = sorted(annotations);
+    return (marks.containsKey(UsedSecrets.RESTRICTED_BY) ? " restricted" : "")
+        + marks.getOrDefault(ProviderGrant.MISSING, "");
   }
 
   /** A hash of the facts that an upgrade, a rollout or a deletion waits for. */

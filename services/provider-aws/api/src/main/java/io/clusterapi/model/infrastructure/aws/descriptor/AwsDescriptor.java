@@ -7,6 +7,7 @@ import io.clusterapi.model.KubeletVersions;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderGrant;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UnservedKinds;
@@ -198,6 +199,11 @@ public final class AwsDescriptor
     return Optional.of(
         ProviderCredentials.optional("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
             .expiringWith("AWS_SESSION_TOKEN"));
+  }
+
+  @Override
+  public List<ProviderGrant> grants() {
+    return List.of(AwsGrants.ACCOUNT, AwsGrants.ROLE);
   }
 
   @Override

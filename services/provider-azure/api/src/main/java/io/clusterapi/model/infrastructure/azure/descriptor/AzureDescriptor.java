@@ -7,6 +7,7 @@ import io.clusterapi.model.LabelSelectors;
 import io.clusterapi.model.ManagedService;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderGrant;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
@@ -183,6 +184,11 @@ public final class AzureDescriptor
         "/template/image/computeGallery/version",
         "/template/image/sharedGallery/version",
         "/template/image/marketplace/version");
+  }
+
+  @Override
+  public List<ProviderGrant> grants() {
+    return AzureGrants.ALL;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.clusterapi.model.infrastructure.docker.descriptor;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderGrant;
 import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.PoolTemplateRules;
 import io.clusterapi.model.admission.ProviderRules;
@@ -62,6 +63,24 @@ public final class DockerDescriptor implements ProviderDescriptor, ProviderRules
   @Override
   public Optional<ProviderCredentials> credentials() {
     return Optional.of(ProviderCredentials.withDefaults("capi.docker.host"));
+  }
+
+  @Override
+  public List<ProviderGrant> grants() {
+    ProviderGrant.Reader mounts =
+        machine ->
+            ProviderGrant.Field.findTexts(machine, "spec.backend.docker.extraMounts[].hostPath");
+    return List.of(
+        new ProviderGrant(
+            NAME,
+            "the host of the provider's container engine",
+            Map.of(
+                "DevCluster",
+                _ -> ProviderGrant.Field.ofAccount("spec"),
+                "DevMachine",
+                mounts,
+                "DevMachinePool",
+                mounts)));
   }
 
   @Override

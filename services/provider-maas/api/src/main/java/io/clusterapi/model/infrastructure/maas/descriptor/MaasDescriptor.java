@@ -3,6 +3,7 @@ package io.clusterapi.model.infrastructure.maas.descriptor;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderGrant;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.admission.EmptyValues;
 import io.clusterapi.model.admission.ProviderRules;
@@ -79,6 +80,15 @@ public final class MaasDescriptor
   @Override
   public Optional<ProviderCredentials> credentials() {
     return Optional.of(ProviderCredentials.required("capi.maas.endpoint", "capi.maas.api-key"));
+  }
+
+  @Override
+  public List<ProviderGrant> grants() {
+    return List.of(
+        new ProviderGrant(
+            NAME,
+            "the provider's own MAAS account",
+            Map.of("MaasCluster", _ -> ProviderGrant.Field.ofAccount("spec"))));
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.ProviderCredentials;
 import io.clusterapi.model.ProviderDescriptor;
+import io.clusterapi.model.ProviderGrant;
 import io.clusterapi.model.ProviderPolicy;
 import io.clusterapi.model.ProviderSimulation;
 import io.clusterapi.model.UsedObject;
@@ -131,6 +132,18 @@ public final class VSphereDescriptor
   public Optional<ProviderCredentials> credentials() {
     return Optional.of(
         ProviderCredentials.optional("capi.vsphere.username", "capi.vsphere.password"));
+  }
+
+  @Override
+  public List<ProviderGrant> grants() {
+    ProviderGrant.Reader withoutIdentity =
+        cluster ->
+            cluster.at("/spec/identityRef/name").asText("").isEmpty()
+                ? ProviderGrant.Field.ofAccount("spec.identityRef")
+                : Stream.empty();
+    return List.of(
+        new ProviderGrant(
+            NAME, "the provider's own vCenter account", Map.of("VSphereCluster", withoutIdentity)));
   }
 
   @Override
