@@ -15,9 +15,13 @@ import io.clusterapi.text.TextFiles;
 import io.smallrye.mutiny.Uni;
 import java.io.CharConversionException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +48,8 @@ public final class Tokens {
   private static final String OUT_OF_TIME = "AADSTS700024";
 
   private static final String NO_TENANT = "AADSTS90002:";
+
+  private static final int MAX_CERTIFICATE_BYTES = 1 << 20;
 
   private record Token(Credential credential, String text, Instant end, SteadyClock clock)
       implements KeptCredentials.Kept {
@@ -246,15 +252,33 @@ public final class Tokens {
     return Uni.createFrom()
         .item(() -> {
           try {
-            return TextFiles.read(Path.of(path));
+            return readCertificate(Path.of(path));
           } catch (CharConversionException e) {
             throw missing(
                 "The certificate at spec.certPath %s cannot be read: %s"
                     .formatted(path, e.getMessage()));
-          } catch (IOException _) {
+          } catch (IOException | InvalidPathException _) {
             throw missing("The certificate at spec.certPath %s cannot be read".formatted(path));
           }
         });
+  }
+
+  /** A pipe would block the provider, and a device or a large file would fill its memory. */
+  private static String readCertificate(Path file) throws IOException {
+    if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+      throw missing(
+          "spec.certPath %s is not a regular file: name a file with the certificate and its key"
+              .formatted(file));
+    }
+    try (InputStream content = Files.newInputStream(file)) {
+      byte[] bytes = content.readNBytes(MAX_CERTIFICATE_BYTES + 1);
+      if (bytes.length > MAX_CERTIFICATE_BYTES) {
+        throw missing(
+            "spec.certPath %s is larger than 1 MiB: name a file with only the certificate and its key"
+                .formatted(file));
+      }
+      return TextFiles.decode(bytes);
+    }
   }
 
   private String signed(Account account, String endpoint, Login login) {

@@ -160,6 +160,24 @@ class CertificateLoginTest {
   }
 
   @Test
+  void onlyARegularFileOfAtMostOneMebibyteIsRead() throws Exception {
+    String pem = ClientCertificateTest.pem();
+    Path file = Files.writeString(folder.resolve("large.pem"), pem + "\n".repeat(1 << 20));
+    identity.getSpec().certPath = file.toString();
+    assertThatThrownBy(() -> token("not asked for", Clock.systemUTC()))
+        .hasMessageContainingAll("spec.certPath", "larger than 1 MiB");
+
+    identity.getSpec().certPath = folder.toString();
+    assertThatThrownBy(() -> token("not asked for", Clock.systemUTC()))
+        .hasMessageContainingAll("spec.certPath", "not a regular file");
+
+    // Kubernetes mounts the keys of a Secret as links.
+    Files.writeString(file, pem);
+    identity.getSpec().certPath = Files.createSymbolicLink(folder.resolve("link"), file).toString();
+    assertThat(token("not asked for", Clock.systemUTC())).isNotEmpty();
+  }
+
+  @Test
   void withASlowClockAzuresRefusalIsReported() {
     Clock slow = Clock.fixed(Instant.now().minus(Duration.ofHours(1)), ZoneOffset.UTC);
     assertThatThrownBy(() -> token(ClientCertificateTest.pem(), slow))
