@@ -9,6 +9,7 @@ import io.clusterapi.model.Mapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,14 +62,44 @@ class GeneratePolicyTest extends CommandTest {
         .filteredOn(statement -> statement.matches(".*iam:(PassRole|CreateServiceLinkedRole).*"))
         .map(statement -> statement.replace("\"", ""))
         .containsExactlyInAnyOrder(
-            "{Effect:Allow,Action:iam:PassRole,"
-                + "Resource:arn:*:iam::*:role/*.cluster-api-provider-aws.sigs.k8s.io}",
-            "{Effect:Allow,Action:iam:PassRole,Resource:*,"
-                + "Condition:{StringEquals:{iam:PassedToService:eks.amazonaws.com}}}",
+            "{Effect:Allow,Action:iam:PassRole,Resource:["
+                + "arn:*:iam::*:role/control-plane.cluster-api-provider-aws.sigs.k8s.io,"
+                + "arn:*:iam::*:role/eks-*.cluster-api-provider-aws.sigs.k8s.io,"
+                + "arn:*:iam::*:role/nodes.cluster-api-provider-aws.sigs.k8s.io]}",
             "{Effect:Allow,Action:iam:CreateServiceLinkedRole,"
                 + "Resource:arn:*:iam::*:role/aws-service-role/*,Condition:{StringEquals:"
                 + "{iam:AWSServiceName:[autoscaling.amazonaws.com,eks.amazonaws.com]}}}");
     assertThat(err.toString()).startsWith("note: iam:PassRole covers the roles");
+  }
+
+  @Test
+  void noFeatureAndNoFileLetsTheProviderPassTheControllersRole() throws IOException {
+    String controllers = "controllers.cluster-api-provider-aws.sigs.k8s.io";
+    write(
+        "roles.yaml",
+        "AWSManagedControlPlane",
+        "{roleName: shop, podIdentityAssociations: [{roleARN: 'arn:aws:iam::1:role/uploads'}]}",
+        "AWSMachineTemplate",
+        "{template: {spec: {iamInstanceProfile: %s}}}".formatted(controllers),
+        "AWSMachine",
+        "{iamInstanceProfile: '*'}");
+    String features = String.join(",", print("-i aws --list-features").lines().toList());
+
+    List<String> passed =
+        Mapper.json()
+            .readTree(print("-f roles.yaml --features " + features))
+            .path("Statement")
+            .valueStream()
+            .filter(statement -> statement.path("Action").toString().contains("iam:PassRole"))
+            .map(statement -> statement.path("Resource"))
+            .flatMap(roles -> roles.isArray() ? roles.valueStream() : Stream.of(roles))
+            .map(role -> role.asText().replace("*", ".*"))
+            .toList();
+
+    assertThat(passed).noneMatch(("arn:aws:iam::1:role/" + controllers)::matches);
+    for (String role : List.of("shop", "teams/shop", "uploads", "eks-nodegroup-0123")) {
+      assertThat(passed).anyMatch(("arn:aws:iam::1:role/" + role)::matches);
+    }
   }
 
   @Test

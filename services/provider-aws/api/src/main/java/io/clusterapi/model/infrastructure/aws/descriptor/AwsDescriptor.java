@@ -182,7 +182,7 @@ public final class AwsDescriptor
 
   @Override
   public Optional<ProviderPolicy> policy() {
-    return Optional.of(ProviderPolicy.of(this, (rights, _) -> IamPolicy.write(rights)));
+    return Optional.of(ProviderPolicy.of(this, IamPolicy::writeWithRoles));
   }
 
   @Override

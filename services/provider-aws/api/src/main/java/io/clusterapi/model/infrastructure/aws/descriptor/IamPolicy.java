@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes a policy document of IAM. A condition in the table is {@code OPERATOR/KEY=VALUE}. IAM
@@ -23,23 +25,61 @@ final class IamPolicy {
    */
   private record Scope(String resource, String test, Set<String> values) {}
 
+  private record Statement(Set<String> actions, String test, Set<String> values) {}
+
+  /** A role's name or ARN, without wildcards and variables. */
+  private static final Pattern ROLE = Pattern.compile("[\\w+=,.@:/-]+");
+
+  /** The role of clusterawsadm that has the provider's own permissions. */
+  private static final Pattern CONTROLLERS =
+      Pattern.compile("(?i)(.*/)?controllers\\.cluster-api-provider-aws\\.sigs\\.k8s\\.io");
+
   private IamPolicy() {}
 
+  /** Adds the right to pass the roles that the objects name. */
+  static String writeWithRoles(List<Right> rights, List<? extends JsonNode> objects) {
+    Stream<Right> passed =
+        objects.stream()
+            .flatMap(AwsGrants.ROLE::findUses)
+            .map(use -> use.field().value())
+            .filter(ROLE.asMatchPredicate().and(CONTROLLERS.asMatchPredicate().negate()))
+            .flatMap(IamPolicy::toArns)
+            .map(role -> new Right("iam:PassRole", role, "", ""));
+    return write(Stream.concat(rights.stream(), passed).toList());
+  }
+
+  /** A role's ARN contains its path, which its name does not show. */
+  private static Stream<String> toArns(String role) {
+    return role.startsWith("arn:")
+        ? Stream.of(role)
+        : Stream.of("arn:*:iam::*:role/" + role, "arn:*:iam::*:role/*/" + role);
+  }
+
   static String write(List<Right> rights) {
-    Map<Scope, List<Right>> statements =
+    Map<Scope, List<Right>> byScope =
         rights.stream()
             .collect(
                 Collectors.groupingBy(
                     right -> scope(right, rights), LinkedHashMap::new, Collectors.toList()));
+    Map<Statement, Set<String>> resources = new LinkedHashMap<>();
+    byScope.forEach((scope, shared) ->
+        resources
+            .computeIfAbsent(
+                new Statement(ProviderPolicy.actions(shared), scope.test(), scope.values()),
+                _ -> new TreeSet<>())
+            .add(scope.resource()));
     ObjectNode document = Mapper.json().createObjectNode().put("Version", "2012-10-17");
     ArrayNode all = document.putArray("Statement");
-    statements.forEach((scope, shared) -> {
+    resources.forEach((shared, names) -> {
       ObjectNode statement = all.addObject().put("Effect", "Allow");
-      statement.set("Action", oneOrMore(ProviderPolicy.actions(shared)));
-      statement.put("Resource", scope.resource());
-      if (!scope.test().isEmpty()) {
-        String[] test = scope.test().split("/", 2);
-        statement.putObject("Condition").putObject(test[0]).set(test[1], oneOrMore(scope.values()));
+      statement.set("Action", oneOrMore(shared.actions()));
+      statement.set("Resource", oneOrMore(names));
+      if (!shared.test().isEmpty()) {
+        String[] test = shared.test().split("/", 2);
+        statement
+            .putObject("Condition")
+            .putObject(test[0])
+            .set(test[1], oneOrMore(shared.values()));
       }
     });
     return ProviderPolicy.print(document);
