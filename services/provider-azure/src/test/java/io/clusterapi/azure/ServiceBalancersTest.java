@@ -9,11 +9,15 @@ import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.Previews;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.service.DeletionPreview;
+import io.clusterapi.simulator.cloud.Fault;
+import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The load balancers that the cloud controllers inside a cluster make for Services. */
+/** The load balancers and volumes that the controllers inside a cluster make. */
 class ServiceBalancersTest extends OnSimulator<AzureFixture> {
   ServiceBalancersTest() {
     super(new AzureFixture());
@@ -68,5 +72,37 @@ class ServiceBalancersTest extends OnSimulator<AzureFixture> {
     run.deleteCluster();
 
     untilSaid(run, "cloud controller manager", "az resource delete --ids " + balancer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true", "yes, true", "true, false"})
+  void aVolumeKeepsOnlyItselfAndItsGroupUnlessTheUserConsents(String consent, boolean kept) {
+    ProviderRun run = run(fixture.declared().toArray(HasMetadata[]::new));
+    run.create();
+    WorkloadResources group = new WorkloadResources(fixture.calls(), AzureFixture.ACCOUNT, "demo");
+    group.balancerIn(run.clusterParts().get(PartKeys.subnet("all")).id());
+    group.address();
+    List<String> volumes =
+        List.of(
+            group.disk(), group.diskWithoutTags(), run.clusterParts().get(PartKeys.KEY_GROUP).id());
+    WorkloadResources.consent(run, run.clusterObject(), consent);
+
+    DeletionPreview preview = Previews.deleteAsPreviewed(run);
+
+    List<String> left = kept ? volumes : List.of();
+    assertThat(live()).map(LedgerEntry::id).containsExactlyInAnyOrderElementsOf(left);
+    assertThat(Previews.ids(preview.remaining())).containsExactlyInAnyOrderElementsOf(left);
+  }
+
+  @Test
+  void aGroupThatCannotBeListedIsNotDeleted() {
+    ProviderRun run = provisioned(fixture.declared().toArray(HasMetadata[]::new));
+    List<LedgerEntry> before = live();
+    faults(fault("resources:GET resources", Fault.Kind.ERROR, 1, 0));
+
+    run.deleteCluster();
+
+    untilSaid(run, "cannot tell whether", "contains volumes");
+    assertThat(live()).isEqualTo(before);
   }
 }

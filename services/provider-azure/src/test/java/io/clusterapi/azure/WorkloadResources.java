@@ -4,7 +4,9 @@ import io.clusterapi.azure.cloud.ArmCalls;
 import io.clusterapi.azure.cloud.AzureCalls;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.provider.contract.ProviderFixture;
+import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.part.Account;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
 /**
@@ -12,13 +14,45 @@ import java.util.List;
  * identifiers.
  */
 public record WorkloadResources(ArmCalls calls, Account account, String group) {
-  /** All goes with the group, except for a disk in another group. */
-  public ProviderFixture.Planted plant() {
-    WorkloadResources other = new WorkloadResources(calls, account, "unrelated");
+  /** The disk keeps its group. */
+  ProviderFixture.Planted plant() {
     return new ProviderFixture.Planted(
-        List.of(address(), balancer("{}"), disk()),
-        List.of(),
-        List.of(other.createGroup(), other.disk()));
+        List.of(address(), balancer("{}")),
+        List.of(disk(), ArmType.GROUP.id(AzureFixture.SUBSCRIPTION, group, "")),
+        plantUnrelated());
+  }
+
+  /** All goes with the group, since the user has consented. */
+  public ProviderFixture.Planted plantWithConsent(ProviderRun run, HasMetadata owner) {
+    consent(run, owner, "true");
+    return new ProviderFixture.Planted(
+        List.of(address(), balancer("{}"), disk()), List.of(), plantUnrelated());
+  }
+
+  public static void consent(ProviderRun run, HasMetadata owner, String value) {
+    run.edit(
+        owner,
+        next ->
+            next.setMetadata(
+                next.getMetadata()
+                    .edit()
+                    .addToAnnotations("azure.clusterapi.io/delete-volumes", value)
+                    .build()));
+  }
+
+  private List<String> plantUnrelated() {
+    WorkloadResources other = new WorkloadResources(calls, account, "unrelated");
+    return List.of(other.createGroup(), other.disk());
+  }
+
+  /** The disk of a statically provisioned volume. */
+  String diskWithoutTags() {
+    return put(
+        ArmType.DISK,
+        ArmType.DISK.id(AzureFixture.SUBSCRIPTION, group, "orders"),
+        """
+        {"location":"westeurope","properties":{"diskSizeGB":10,"creationData":{"createOption":"Empty"}}}
+        """);
   }
 
   String createGroup() {
@@ -52,7 +86,7 @@ public record WorkloadResources(ArmCalls calls, Account account, String group) {
             .formatted(properties));
   }
 
-  String disk() {
+  public String disk() {
     return put(
         ArmType.MACHINE,
         ArmType.GROUP.id(AzureFixture.SUBSCRIPTION, group, "")

@@ -26,6 +26,9 @@ Cluster | aws.cluster.x-k8s.io/external-resource-gc | false | set the annotation
 AWSManagedCluster | aws.cluster.x-k8s.io/external-resource-gc | false | on the control plane
 AzureCluster | serviceoperator.azure.com/reconcile-policy | detach-on-delete | create it in Azure yourself before you create the cluster
 AzureCluster | serviceoperator.azure.com/reconcile-policy | manage |
+AzureCluster | azure.clusterapi.io/delete-volumes | true |
+AzureCluster | azure.clusterapi.io/delete-volumes | yes | true or false
+Cluster | azure.clusterapi.io/delete-volumes | true | set the annotation on the AzureCluster
 VSphereMachine | delete.check.vmoperator.vmware.com/backup | pending | pre-terminate
 """)
   void anAnnotationThatKeepsNothingGetsAWarning(

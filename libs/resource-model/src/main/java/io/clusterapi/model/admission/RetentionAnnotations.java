@@ -3,10 +3,11 @@ package io.clusterapi.model.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.Kind;
 import io.clusterapi.model.Schemas;
+import io.clusterapi.model.operations.Protection;
 import java.util.Map;
 import java.util.Optional;
 
-/** Warns of upstream's annotations that keep cloud resources, where they keep nothing here. */
+/** Warns of annotations that keep or give up cloud resources, where they have no effect. */
 final class RetentionAnnotations {
   private static final String CLEANUP_OF_AWS = "aws.cluster.x-k8s.io/external-resource-";
   private static final String POLICY_OF_AZURE = "serviceoperator.azure.com/reconcile-policy";
@@ -15,6 +16,13 @@ final class RetentionAnnotations {
   private RetentionAnnotations() {}
 
   static void warn(Kind kind, JsonNode annotations, Problems problems) {
+    if (annotations.has(Protection.DELETE_VOLUMES)) {
+      findVolumeAdvice(kind, annotations.path(Protection.DELETE_VOLUMES).asText())
+          .ifPresent(advice ->
+              problems.warn(
+                  "metadata.annotations[%s] on this %s does not allow the deletion of any volume: %s"
+                      .formatted(Protection.DELETE_VOLUMES, kind.kind(), advice)));
+    }
     for (Map.Entry<String, JsonNode> annotation : annotations.properties()) {
       findAdvice(kind, annotation.getKey(), annotation.getValue().asText())
           .ifPresent(advice ->
@@ -22,6 +30,14 @@ final class RetentionAnnotations {
                   "metadata.annotations[%s] on this %s does not prevent the deletion of any cloud resource: %s"
                       .formatted(annotation.getKey(), kind.kind(), advice)));
     }
+  }
+
+  private static Optional<String> findVolumeAdvice(Kind kind, String value) {
+    if (!kind.kind().matches("Azure(Cluster|.*ControlPlane)")) {
+      return Optional.of(
+          "set the annotation on the AzureCluster, or on the control plane of a managed cluster");
+    }
+    return Optional.of("set the value to true or false").filter(_ -> !value.matches("true|false"));
   }
 
   private static Optional<String> findAdvice(Kind kind, String key, String value) {

@@ -12,6 +12,9 @@ public final class Protection {
   /** Lets one object that a protected Cluster uses be deleted, unless it holds its data or keys. */
   public static final String ALLOW_DELETION = Groups.OPERATIONS + "/allow-deletion";
 
+  /** Lets the deletion of a cluster destroy the volumes in a container that the cloud deletes. */
+  public static final String DELETE_VOLUMES = "azure.clusterapi.io/delete-volumes";
+
   /** The Secrets {@code CLUSTER-SUFFIX} that nothing can make again for a running cluster. */
   public static final List<String> KEY_SUFFIXES = List.of("ca", "etcd", "proxy", "sa");
 

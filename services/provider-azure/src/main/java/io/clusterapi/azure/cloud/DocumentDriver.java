@@ -8,6 +8,7 @@ import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.azure.planning.Params;
 import io.clusterapi.azure.planning.PartKeys;
+import io.clusterapi.azure.planning.Volumes;
 import io.clusterapi.loop.operation.OperationFailure;
 import io.clusterapi.model.Mapper;
 import io.clusterapi.provider.driver.Absences;
@@ -15,11 +16,14 @@ import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.CloudResource;
 import io.clusterapi.provider.driver.Collateral;
+import io.clusterapi.provider.driver.LimitedCalls;
 import io.clusterapi.provider.driver.PartTry;
+import io.clusterapi.provider.part.PartGraph;
 import io.clusterapi.provider.part.PartRequest.Verb;
 import io.clusterapi.provider.part.PartWatchRequest;
 import io.clusterapi.provider.part.Sighting;
 import io.clusterapi.provider.part.Sighting.Presence;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
 import java.util.List;
@@ -148,11 +152,51 @@ class DocumentDriver extends ArmDriver {
         .contents(attempt.account(), id)
         .onFailure(failure -> CloudException.is(failure, Category.NOT_FOUND))
         .transform(_ -> lookingAgain(id))
-        .map(contents -> contents.stream().anyMatch(resource -> keepsGroup(attempt, resource)))
-        .invoke(shared -> awaitLateNeighbors(id, shared));
+        .onFailure(CloudException.class)
+        .transform(failure -> GroupContents.explainUnlisted(failure, id))
+        .flatMap(contents -> {
+          boolean shared = contents.stream().anyMatch(resource -> keepsGroup(attempt, resource));
+          awaitLateNeighbors(id, shared);
+          return shared || !keepsVolumes(attempt, contents)
+              ? Uni.createFrom().item(shared)
+              : Multi.createFrom()
+                  .iterable(GroupContents.findServiceResources(contents))
+                  .call(resource -> deleteServiceResource(attempt, resource))
+                  .onItem()
+                  .ignoreAsUni()
+                  .replaceWith(true);
+        });
   }
 
-  /** Azure deletes a group with all that {@link #holdsOthers} has listed. */
+  private static boolean keepsVolumes(PartTry attempt, List<ObjectNode> contents) {
+    return !Volumes.hasConsent(attempt.request().parameters())
+        && contents.stream().anyMatch(one -> Volumes.isVolume(one, attempt.owner().cluster()));
+  }
+
+  /** Fails until the resource is gone. A group's list may still show a deleted one. */
+  private Uni<?> deleteServiceResource(PartTry attempt, ObjectNode listed) {
+    String id = listed.path("id").asText();
+    ArmType of = GroupContents.isBalancer(listed) ? ArmType.LOAD_BALANCER : ArmType.PUBLIC_ADDRESS;
+    return calls
+        .find(attempt.account(), of, id)
+        .onItem()
+        .ifNotNull()
+        .call(found ->
+            state(found).equals("Deleting")
+                ? Uni.createFrom().voidItem()
+                : LimitedCalls.absentIfUnknown(calls.delete(attempt.account(), of, id)))
+        .onItem()
+        .ifNotNull()
+        .failWith(() ->
+            OperationFailure.throttled(
+                PartGraph.AWAITING_READS,
+                "Waiting for Azure to delete " + id,
+                Absences.BELIEVED_AFTER));
+  }
+
+  /**
+   * Azure deletes a group with all that {@link #holdsOthers} has listed, unless the group stays.
+   */
   @Override
   public Uni<Collateral> collateral(PartTry attempt, String id) {
     if (type != ArmType.GROUP) {
@@ -167,7 +211,9 @@ class DocumentDriver extends ArmDriver {
 
   private Collateral divide(PartTry attempt, String group, boolean own, List<ObjectNode> contents) {
     if (own && contents.stream().noneMatch(resource -> keepsGroup(attempt, resource))) {
-      return Collateral.of(contents.stream().map(GroupContents::describe).toList(), List.of());
+      return keepsVolumes(attempt, contents)
+          ? besideVolumes(attempt, group, contents)
+          : Collateral.of(contents.stream().map(GroupContents::describe).toList(), List.of());
     }
     Collateral left =
         Collateral.staying(
@@ -184,6 +230,25 @@ class DocumentDriver extends ArmDriver {
                     group,
                     "the resource group contains resources that do not belong to this cluster")))
         : left;
+  }
+
+  private Collateral besideVolumes(PartTry attempt, String group, List<ObjectNode> contents) {
+    String cluster = attempt.owner().cluster();
+    List<ObjectNode> destroyed = GroupContents.findServiceResources(contents);
+    CloudResource kept =
+        new CloudResource(
+            kind(),
+            group,
+            "the resource group contains volumes; to delete it with all its contents, "
+                + Volumes.describeConsent(attempt.owner()));
+    return Collateral.consistingOf(destroyed.stream().map(GroupContents::describe).toList())
+        .withRemaining(
+            contents.stream()
+                .filter(one -> !destroyed.contains(one))
+                .filter(one -> Volumes.isVolume(one, cluster) || !AzureTags.isOwned(one, cluster))
+                .map(GroupContents::describe)
+                .toList())
+        .withRemaining(List.of(kept));
   }
 
   /**

@@ -1,11 +1,13 @@
 package io.clusterapi.azure.lifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.CloudConfig;
 import io.clusterapi.azure.planning.ClusterParts;
 import io.clusterapi.azure.planning.PartKeys;
 import io.clusterapi.azure.planning.Place;
 import io.clusterapi.azure.planning.PoolParts;
+import io.clusterapi.azure.planning.Volumes;
 import io.clusterapi.events.ClusterDesired;
 import io.clusterapi.events.MachineDesired;
 import io.clusterapi.loop.plan.ClusterSnapshot;
@@ -167,6 +169,11 @@ public final class AzureClusterController extends InfraClusterController<AzureCl
         .filter(group -> group.attribute("managed").equals("true"))
         .filter(_ -> place.networkGroup().equalsIgnoreCase(place.group()))
         .map(PartState::key);
+  }
+
+  @Override
+  protected Parts withoutKept(AzureCluster object, Parts parts, ClusterSnapshot snapshot) {
+    return Volumes.addConsent(parts, ArmType.GROUP.part(), object);
   }
 
   @Override

@@ -332,10 +332,14 @@ public class AksFixture extends AzureFixture implements ManagedFixture {
 
   @Override
   public Planted plant(ProviderRun run) {
+    return inNodeGroup().plantWithConsent(run, plane(run));
+  }
+
+  WorkloadResources inNodeGroup() {
     String group =
         AzureCalls.get(calls(), LOGIN, ArmType.MANAGED_CLUSTER, CLUSTER_ID)
             .at("/properties/nodeResourceGroup")
             .asText();
-    return new WorkloadResources(calls(), LOGIN, group).plant();
+    return new WorkloadResources(calls(), LOGIN, group);
   }
 }

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.azure.WorkloadResources;
 import io.clusterapi.azure.cloud.AzureHostInventory;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.AzureTags;
 import io.clusterapi.model.infrastructure.azure.AzureASOManagedCluster;
+import io.clusterapi.provider.contract.Previews;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.simulator.cloud.Fault;
 import io.clusterapi.simulator.cloud.LedgerEntry;
@@ -139,5 +141,29 @@ class AksOwnershipTest extends OnAks {
         .singleElement()
         .asString()
         .contains(AksFixture.plane(run).getMetadata().getUid());
+  }
+
+  @Test
+  void aVolumeHoldsTheDeletionUntilTheUserConsents() {
+    ProviderRun run = ready("");
+    String disk = fixture.inNodeGroup().disk();
+    String advice = "AzureASOManagedControlPlane demo with azure.clusterapi.io/delete-volumes=true";
+    assertThat(Previews.take(run).parts())
+        .filteredOn(entry -> entry.id().equals(disk))
+        .singleElement()
+        .satisfies(entry -> assertThat(entry.detail()).contains("the deletion waits", advice));
+    faults(fault("compute:GET disks", Fault.Kind.ERROR, 1, 0));
+
+    run.deleteCluster();
+
+    untilSaid(run, "cannot tell whether", "contains volumes");
+    faults();
+    untilSaid(run, "pvc-1", "move them to another resource group", advice);
+    run.during(Duration.ofMinutes(2));
+    assertThat(live()).map(LedgerEntry::id).contains(disk);
+
+    WorkloadResources.consent(run, AksFixture.plane(run), "true");
+    run.until("the cluster is gone", run::gone);
+    assertThat(live()).isEmpty();
   }
 }

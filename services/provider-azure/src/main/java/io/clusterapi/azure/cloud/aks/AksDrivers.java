@@ -27,7 +27,7 @@ public final class AksDrivers {
         new ContainerDriver(calls, ArmType.GROUP, absences),
         new ContainerDriver(calls, ArmType.NETWORK, absences),
         new ChildDriver(calls, ArmType.SUBNET, ArmType.NETWORK),
-        new ManagedClusterDriver(calls),
+        new ManagedClusterDriver(calls, absences),
         new AgentPoolDriver(calls),
         new ChildDriver(calls, ArmType.MAINTENANCE, ArmType.MANAGED_CLUSTER),
         new AksKubeconfigDriver(calls, credentials, secrets, wall));

@@ -86,7 +86,10 @@ abstract class EmbeddedDriver implements PartDriver {
     return Map.of();
   }
 
-  /** Whether a deletion would take other resources along. The resource then stays. */
+  /**
+   * Whether a deletion would take other resources along. The resource then stays. Fails if the
+   * deletion must wait instead.
+   */
   protected Uni<Boolean> holdsOthers(PartTry attempt, String id, ObjectNode found) {
     return Uni.createFrom().item(false);
   }
@@ -261,7 +264,7 @@ abstract class EmbeddedDriver implements PartDriver {
   }
 
   private static AksParams.Resource applied(PartTry attempt, String id) {
-    return AksParams.read(attempt.request().parameters(), AksParams.Resource.class)
+    return AksParams.readResource(attempt.request().parameters())
         .orElseGet(() ->
             new AksParams.Resource(
                 id,
@@ -380,8 +383,7 @@ abstract class EmbeddedDriver implements PartDriver {
     }
     boolean owned =
         type.tagged() ? hasMark(found, part.mark()) : known(part, AksParams.MANAGED).equals("true");
-    AksParams.Resource wanted =
-        AksParams.read(part.parameters(), AksParams.Resource.class).orElse(null);
+    AksParams.Resource wanted = AksParams.readResource(part.parameters()).orElse(null);
     if (!owned || wanted == null || wanted.policy() == Policy.SKIP) {
       return Sighting.of(id, Presence.READY, settled(found, owned, ""));
     }

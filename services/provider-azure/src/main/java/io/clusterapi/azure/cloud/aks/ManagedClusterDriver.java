@@ -4,13 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.cloud.ArmCalls;
 import io.clusterapi.azure.cloud.AzureFailures;
-import io.clusterapi.azure.cloud.group.GroupContents;
 import io.clusterapi.azure.planning.ArmType;
 import io.clusterapi.azure.planning.aks.AksParams;
 import io.clusterapi.azure.planning.aks.ArmDifferences;
 import io.clusterapi.azure.planning.aks.UpgradePath;
+import io.clusterapi.provider.driver.Absences;
 import io.clusterapi.provider.driver.CloudFailure.Category;
-import io.clusterapi.provider.driver.CloudResource;
 import io.clusterapi.provider.driver.Collateral;
 import io.clusterapi.provider.driver.PartTry;
 import io.smallrye.mutiny.Uni;
@@ -19,14 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** An AKS cluster. Only its creation sends pools, and its version only rises. */
 public final class ManagedClusterDriver extends EmbeddedDriver {
   private static final String REQUESTED = "kubernetesVersion";
 
-  ManagedClusterDriver(ArmCalls calls) {
+  private final NodeResourceGroup nodeGroup;
+
+  ManagedClusterDriver(ArmCalls calls, Absences absences) {
     super(calls, ArmType.MANAGED_CLUSTER);
+    this.nodeGroup = new NodeResourceGroup(calls, absences);
   }
 
   @Override
@@ -122,22 +123,19 @@ public final class ManagedClusterDriver extends EmbeddedDriver {
     return all;
   }
 
-  /** AKS deletes its node resource group, which has the disks and addresses of the workloads. */
+  @Override
+  protected Uni<Boolean> holdsOthers(PartTry attempt, String id, ObjectNode found) {
+    return nodeGroup.requireConsent(attempt, nodeGroupOf(id, found)).replaceWith(false);
+  }
+
   @Override
   protected Uni<Collateral> contents(PartTry attempt, String id, ObjectNode found) {
-    String name = found.at("/properties/nodeResourceGroup").asText();
-    String group = id.replaceFirst("(?i)(/resourceGroups/).*", "$1") + name;
-    return calls
-        .contents(attempt.account(), group)
-        .map(contents ->
-            Collateral.of(
-                Stream.concat(
-                        Stream.of(
-                            new CloudResource(
-                                ArmType.GROUP.part(), group, "the node resource group")),
-                        contents.stream().map(GroupContents::describe))
-                    .toList(),
-                List.of()));
+    return nodeGroup.describe(attempt, nodeGroupOf(id, found));
+  }
+
+  private static String nodeGroupOf(String id, ObjectNode found) {
+    return id.replaceFirst("(?i)(/resourceGroups/).*", "$1")
+        + found.at("/properties/nodeResourceGroup").asText();
   }
 
   static boolean hasLocalAccounts(ObjectNode found) {

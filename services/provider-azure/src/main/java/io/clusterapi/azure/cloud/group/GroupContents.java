@@ -3,11 +3,16 @@ package io.clusterapi.azure.cloud.group;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.azure.planning.ArmType;
+import io.clusterapi.azure.planning.Volumes;
 import io.clusterapi.provider.driver.Blocker;
+import io.clusterapi.provider.driver.CloudException;
 import io.clusterapi.provider.driver.CloudFailure;
+import io.clusterapi.provider.driver.CloudFailure.Category;
 import io.clusterapi.provider.driver.CloudResource;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Describes the resources in a resource group, whoever has created them. */
 public final class GroupContents {
@@ -19,6 +24,7 @@ public final class GroupContents {
   private static final String CLAIM = "kubernetes.io-created-for-pvc-";
   private static final String SERVICE = "k8s-azure-service";
   private static final String BALANCERS = "Microsoft.Network/loadBalancers";
+  private static final String ADDRESSES = "Microsoft.Network/publicIPAddresses";
 
   private GroupContents() {}
 
@@ -39,16 +45,49 @@ public final class GroupContents {
   /** Whether a cloud controller manager or a CSI driver has created it, maybe for this cluster. */
   public static boolean isOfWorkload(ObjectNode resource, String cluster) {
     JsonNode tags = resource.path("tags");
-    return tags.has(CLAIM + "name")
-        || tags.has("kubernetes.io-created-for-pv-name")
+    return Volumes.isOfCsiDriver(resource)
         || (tags.has(SERVICE)
             && List.of(cluster, "kubernetes")
                 .contains(tags.path("k8s-azure-cluster-name").asText(cluster)))
-        || (resource.path("type").asText().equalsIgnoreCase(BALANCERS)
+        || (isBalancer(resource)
             && resource
                 .path("name")
                 .asText()
                 .matches("(?i)(kubernetes|%s)(-internal)?".formatted(Pattern.quote(cluster))));
+  }
+
+  /**
+   * What must go from the cluster's own group if that stays for its volumes, in the order of
+   * deletion. A Service's address may be on any load balancer, also on the cluster's own.
+   */
+  public static List<ObjectNode> findServiceResources(List<ObjectNode> contents) {
+    return Stream.concat(
+            contents.stream().filter(GroupContents::isBalancer),
+            contents.stream()
+                .filter(resource -> resource.path("type").asText().equalsIgnoreCase(ADDRESSES))
+                .filter(resource -> resource.path("tags").has(SERVICE)))
+        .toList();
+  }
+
+  public static boolean isBalancer(ObjectNode resource) {
+    return resource.path("type").asText().equalsIgnoreCase(BALANCERS);
+  }
+
+  /** Adds to the failure of a list why the deletion needs that list. */
+  public static Throwable explainUnlisted(CloudException failed, String group) {
+    CloudFailure failure = failed.failure();
+    if (!Set.of(Category.UNAUTHORIZED, Category.INVALID, Category.UNKNOWN_OUTCOME)
+        .contains(failure.category())) {
+      return failed;
+    }
+    return new CloudException(
+        new CloudFailure(
+            failure.category(),
+            failure.code(),
+            "The deletion waits, because the provider cannot tell whether %s contains volumes. %s"
+                .formatted(group, failure.message()),
+            failure.retryAfter()),
+        failed);
   }
 
   /** The other resources that Azure's refusal names. */

@@ -1,5 +1,7 @@
 package io.clusterapi.azure.lifecycle.aks;
 
+import io.clusterapi.azure.planning.ArmType;
+import io.clusterapi.azure.planning.Volumes;
 import io.clusterapi.azure.planning.aks.AksCluster;
 import io.clusterapi.azure.planning.aks.AksParams;
 import io.clusterapi.azure.planning.aks.EmbeddedParts;
@@ -96,7 +98,10 @@ public final class AksControlPlaneController<P extends HasMetadata>
 
   @Override
   protected Parts withoutKept(P plane, Parts parts, ClusterSnapshot snapshot) {
-    return family.describe(plane, parts, snapshot).references().withoutKept();
+    return Volumes.addConsent(
+        family.describe(plane, parts, snapshot).references().withoutKept(),
+        AksParams.partKind(ArmType.MANAGED_CLUSTER),
+        plane);
   }
 
   private EmbeddedParts embedded(

@@ -124,6 +124,11 @@ public final class AksParams {
     return part.attribute(attribute).equals("true");
   }
 
+  /** Empty while the parameters are unknown, even if a deletion has added its own. */
+  public static Optional<Resource> readResource(String parameters) {
+    return read(parameters, Resource.class).filter(resource -> resource.id() != null);
+  }
+
   /** Empty after an interrupted operation, which leaves the parameters unknown. */
   public static <T> Optional<T> read(String parameters, Class<T> type) {
     try {
