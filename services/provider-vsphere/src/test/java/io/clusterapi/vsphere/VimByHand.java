@@ -77,13 +77,13 @@ final class VimByHand {
     return property(moref, "config.uuid").replaceAll("(?s).*<val[^>]*>([^<]+)<.*", "$1");
   }
 
-  /** Creates a first class disk. */
+  /** Creates a first class disk that vCenter deletes with the virtual machine that has it. */
   void createDisk(String name, String datastore) {
     call(
         "CreateDisk_Task",
         "VcenterVStorageObjectManager",
         "VStorageObjectManager",
-        ("<spec><name>%s</name><keepAfterDeleteVm>true</keepAfterDeleteVm><backingSpec>"
+        ("<spec><name>%s</name><keepAfterDeleteVm>false</keepAfterDeleteVm><backingSpec>"
                 + "<datastore type=\"Datastore\">%s</datastore></backingSpec>"
                 + "<capacityInMB>1024</capacityInMB></spec>")
             .formatted(name, datastore));

@@ -128,6 +128,8 @@ final class Reconfiguration {
     String operation = change.at("operation");
     if (CARDS.contains(device.type())) {
       card(operation, device);
+    } else if (device.type().equals("VirtualDisk") && operation.equals("remove")) {
+      removeDisk(device.at("key"), change.at("fileOperation").equals("destroy"));
     } else if (device.type().equals("VirtualDisk")) {
       disk(operation, device, change.at("profile.profileId"));
     } else if (device.type().equals(PciDevices.TYPE) && operation.equals("add")) {
@@ -178,13 +180,7 @@ final class Reconfiguration {
       throw new VimFault("InvalidDeviceSpec", "Invalid configuration for device '0'.");
     }
     String key = device.at("key");
-    JsonNode found =
-        Documents.items(vm.shown().path("disks"))
-            .filter(disk -> disk.path("key").asText().equals(key))
-            .findFirst()
-            .orElseThrow(() ->
-                new VimFault("InvalidDeviceSpec", "There is no device with key " + key + "."));
-    long present = found.path("capacityInKB").asLong();
+    long present = requireDisk(key).path("capacityInKB").asLong();
     boolean linked = vm.shown().path("linked").asBoolean();
     if (size < present || (linked && size != present)) {
       throw new VimFault(
@@ -197,6 +193,23 @@ final class Reconfiguration {
             Documents.items(shown.path("disks"))
                 .filter(disk -> disk.path("key").asText().equals(key))
                 .forEach(disk -> changed((ObjectNode) disk, size, policy)));
+  }
+
+  /** The disk's files stay, unless the change asks for their destruction. */
+  private void removeDisk(String key, boolean destroy) {
+    JsonNode disk = requireDisk(key);
+    if (destroy) {
+      Volumes.destroy(transaction, disk, _ -> true);
+    }
+    vm = vm.with(shown -> Documents.removeWhere(shown.path("disks"), "key", key));
+  }
+
+  private JsonNode requireDisk(String key) {
+    return Documents.items(vm.shown().path("disks"))
+        .filter(disk -> disk.path("key").asText().equals(key))
+        .findFirst()
+        .orElseThrow(
+            () -> new VimFault("InvalidDeviceSpec", "There is no device with key " + key + "."));
   }
 
   private static void changed(ObjectNode disk, long size, String policy) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * First class disks, which the CSI driver uses as volumes. The ledger names each by its file, and
@@ -61,7 +62,7 @@ final class Volumes {
             .orElseThrow(() -> VimFault.invalidArgument("diskId"));
     JsonNode disk =
         object(
-            "key", FIRST_DISK + vm.shown().path("disks").size(),
+            "key", nextKey(vm),
             "capacityInKB", volume.shown().path("capacityInKB").asLong(),
             "volume", volume.id(),
             "file", volume.text("file"));
@@ -69,12 +70,27 @@ final class Volumes {
     return tasks.begin(transaction, "AttachDisk_Task", moref, delay, (_, _) -> "", _ -> {});
   }
 
+  private static int nextKey(Resource vm) {
+    return vm.shown()
+        .path("disks")
+        .valueStream()
+        .mapToInt(disk -> disk.path("key").asInt() + 1)
+        .max()
+        .orElse(FIRST_DISK);
+  }
+
   /** Deletes the volumes that go with a destroyed virtual machine. */
   static void release(Transaction transaction, Resource vm) {
-    for (String id : vm.shown().path("disks").findValuesAsText("volume")) {
+    destroy(
+        transaction, vm.shown().path("disks"), volume -> !volume.shown().path("keep").asBoolean());
+  }
+
+  /** Deletes the chosen volumes among these disks. */
+  static void destroy(Transaction transaction, JsonNode disks, Predicate<Resource> chosen) {
+    for (String id : disks.findValuesAsText("volume")) {
       transaction
           .find(VSphereCloud.SCOPE, TYPE, id)
-          .filter(volume -> !volume.shown().path("keep").asBoolean())
+          .filter(chosen)
           .ifPresent(volume -> {
             transaction.delete(volume.key());
             transaction.record(entry(volume, LedgerEntry.DELETE));

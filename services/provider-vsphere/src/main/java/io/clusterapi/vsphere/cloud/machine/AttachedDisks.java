@@ -2,9 +2,11 @@ package io.clusterapi.vsphere.cloud.machine;
 
 import io.clusterapi.provider.driver.CloudResource;
 import io.clusterapi.provider.driver.Collateral;
+import io.clusterapi.vsphere.cloud.client.Xml;
 import io.clusterapi.vsphere.cloud.client.XmlNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What becomes of a virtual machine's disks when vCenter destroys it. */
@@ -13,14 +15,14 @@ final class AttachedDisks {
 
   /**
    * vCenter deletes every ordinary disk, also one that somebody has attached later. The volumes of
-   * the CSI driver are first class disks, which have an identifier and a setting of their own.
+   * the CSI driver remain, because the provider detaches them first.
    */
   static Collateral of(List<XmlNode> disks) {
     Map<Boolean, List<CloudResource>> byVolume =
         disks.stream()
             .collect(
                 Collectors.partitioningBy(
-                    disk -> disk.child("vDiskId").isPresent(),
+                    AttachedDisks::isVolume,
                     Collectors.mapping(AttachedDisks::describe, Collectors.toList())));
     return Collateral.of(byVolume.get(false), byVolume.get(true))
         .withGap(
@@ -28,13 +30,29 @@ final class AttachedDisks {
                 + " datastores, and are not listed.");
   }
 
+  /**
+   * The change that detaches the volumes; empty if there are none. vCenter would delete those that
+   * lack the flag keepAfterDeleteVm. A removal without a file operation keeps the disk's files.
+   */
+  static Optional<Xml> detachVolumes(List<XmlNode> disks) {
+    List<XmlNode> volumes = disks.stream().filter(AttachedDisks::isVolume).toList();
+    if (volumes.isEmpty()) {
+      return Optional.empty();
+    }
+    Xml spec = new Xml().open("spec");
+    volumes.forEach(volume -> DeviceEdits.remove(spec, volume));
+    return Optional.of(spec.close("spec"));
+  }
+
+  /** The volumes of the CSI driver are first class disks, which have an identifier of their own. */
+  private static boolean isVolume(XmlNode disk) {
+    return disk.child("vDiskId").isPresent();
+  }
+
   private static CloudResource describe(XmlNode disk) {
     return new CloudResource(
         "vsphere/disk",
         disk.at("backing.fileName"),
-        disk.child("vDiskId").isPresent()
-            ? "a persistent volume; vCenter deletes it with the virtual machine unless the volume has"
-                + " the flag keepAfterDeleteVm"
-            : "");
+        isVolume(disk) ? "a persistent volume, which is detached from its virtual machine" : "");
   }
 }

@@ -256,8 +256,30 @@ public final class MachineDriver implements PartDriver {
                 ? absent(id)
                 : powerOff
                     .off(attempt.account(), present(found.get()), mode)
+                    .chain(_ -> detachVolumes(attempt.account(), found.get()))
                     .chain(_ -> write(attempt.account(), "Destroy_Task", found.get(), new Xml()))
                     .map(_ -> PartOutcome.gone()));
+  }
+
+  /** Reads a machine that was running again, since it may have got a volume meanwhile. */
+  private Uni<Void> detachVolumes(Account account, VirtualMachine before) {
+    Uni<VirtualMachine> current =
+        before.poweredOn()
+            ? machine(account, before.instanceUuid()).map(now -> now.orElse(before))
+            : Uni.createFrom().item(before);
+    return current
+        .chain(now ->
+            AttachedDisks.detachVolumes(now.disks())
+                .map(spec -> write(account, "ReconfigVM_Task", now, spec))
+                .orElseGet(() -> Uni.createFrom().voidItem()))
+        .onFailure(failure -> CloudException.is(failure, Category.UNAUTHORIZED))
+        .transform(failure ->
+            ((CloudException) failure)
+                .failure()
+                .asRemovalFailure()
+                .explainedBy(
+                    "The virtual machine is not deleted until its persistent volumes are detached,"
+                        + " which needs the privilege VirtualMachine.Config.RemoveDisk"));
   }
 
   private VirtualMachine present(VirtualMachine found) {
