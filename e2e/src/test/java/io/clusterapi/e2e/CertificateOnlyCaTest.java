@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.LostKeys;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -25,6 +26,7 @@ class CertificateOnlyCaTest {
     TestCluster cluster = new TestCluster(stack, "default", "hosted").apply(1, 0).awaitReady(1, 0);
     ObjectNode withoutKey = JsonNodeFactory.instance.objectNode();
     withoutKey.putObject("data").putNull("tls.key");
+    LostKeys.allow(stack.api(), "default", "hosted-ca");
     stack.api().patch("v1", "Secret", "default", "hosted-ca", withoutKey);
     assertThat(cluster.secret("hosted-ca", "tls.key")).isEmpty();
 

@@ -11,6 +11,7 @@ import io.clusterapi.e2e.manual.Step;
 import io.clusterapi.e2e.real.RestoreDrill;
 import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.Leaks;
+import io.clusterapi.e2e.stack.LostKeys;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
@@ -125,7 +126,7 @@ class RotateClusterTest {
     assertThat(cluster.secret("rotated-etcd", "tls.crt")).isEqualTo(etcd);
     assertThat(hosts(cluster.workerMachines())).containsExactlyInAnyOrderElementsOf(workers);
 
-    stack.api().delete("v1", "Secret", "rotated", "rotated-ca");
+    LostKeys.delete(stack.api(), "rotated", "rotated-ca");
     assertThat(snapshot(1, "restore rotated --yes")).contains("RetiredKey", "--allow-retired-keys");
     assertThat(cluster.secret("rotated-ca", "tls.crt")).isEmpty();
     // The command names each restore after its second.

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.Failure;
+import io.clusterapi.e2e.stack.LostKeys;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.SimulatedClouds;
@@ -283,6 +284,7 @@ class ReportedDayTwoFilesTest {
     user.clusterctl(0, "snapshot take small");
     String first = user.list(OPERATIONS, SNAPSHOT).getFirst().at("/metadata/name").asText();
 
+    LostKeys.allow(stack.api(), user.namespace(), "snapshot-keys");
     user.setSnapshotKey("B".repeat(42) + "A=");
     user.apply(text);
 

@@ -2,6 +2,7 @@ package io.clusterapi.e2e.fault;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.LostKeys;
 import io.clusterapi.e2e.stack.RawApi.Answer;
 import io.clusterapi.e2e.stack.TestCluster;
 import io.clusterapi.local.Component;
@@ -192,9 +193,7 @@ final class Broken {
     FaultCluster cluster = run.cluster("aws", 1, 0).apply().awaitReached();
     String secret = cluster.name() + "-ca";
     run.fault(
-        "delete Secret",
-        secret,
-        () -> run.stack().api().delete("v1", "Secret", run.namespace(), secret));
+        "delete Secret", secret, () -> LostKeys.delete(run.stack().api(), run.namespace(), secret));
     run.awaitQuiet(Duration.ofSeconds(10));
     run.sample(cluster);
     end(run, cluster);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.OperationObjects;
+import io.clusterapi.e2e.stack.LostKeys;
 import io.clusterapi.model.operations.Protection;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -136,7 +137,7 @@ class RealGuardsTest {
     cluster.clusterctl(0, "rotate cluster demo --targets ClusterCA --to retire --timeout 1800");
     cluster.fetchKubeconfig();
     cluster.awaitReady(1, 1);
-    cluster.api().delete("v1", "Secret", NAMESPACE, "demo-ca");
+    LostKeys.delete(cluster.api(), NAMESPACE, "demo-ca");
     cluster.controlPlane().forEach(cluster::destroy);
 
     assertThat(restore(1, " --again")).contains("RetiredKey", "--allow-retired-keys");

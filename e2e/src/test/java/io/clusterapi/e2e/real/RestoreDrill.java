@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.e2e.stack.LostKeys;
 import io.clusterapi.model.Mapper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,9 +163,9 @@ public final class RestoreDrill {
     patch(CORE, "Machine", survivor, HOOK.formatted("held"));
     old.subList(0, 2).forEach(cluster::destroy);
     for (String purpose : List.of("ca", "etcd", "proxy", "sa", "kubeconfig")) {
-      cluster.api().delete("v1", "Secret", NAMESPACE, name + "-" + purpose);
+      LostKeys.delete(cluster.api(), NAMESPACE, name + "-" + purpose);
     }
-    cluster.api().delete("v1", "Secret", NAMESPACE, "main-keys");
+    LostKeys.delete(cluster.api(), NAMESPACE, "main-keys");
 
     createRestore("back");
     killDuring("Checking");

@@ -3,10 +3,12 @@ package io.clusterapi.e2e.snapshots;
 import static io.clusterapi.e2e.snapshots.Tenant.OPERATIONS;
 import static io.clusterapi.e2e.snapshots.Tenant.SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.e2e.real.RestoreDrill;
 import io.clusterapi.e2e.stack.Commands;
+import io.clusterapi.e2e.stack.LostKeys;
 import io.clusterapi.e2e.stack.Simulated;
 import io.clusterapi.e2e.stack.Stack;
 import io.clusterapi.e2e.stack.TestCluster;
@@ -35,6 +37,9 @@ class UnreadableSnapshotTest {
     assertThat(user.status("SnapshotStore", "main").at("/keyIDs/0").asText()).isEqualTo(keyId);
     Path kubeconfig = stack.local().kubeconfig();
 
+    assertThatThrownBy(() -> setKeys(user, NEW_KEY))
+        .hasMessageContaining("EtcdSnapshot noon needs");
+    LostKeys.allow(stack.api(), "default", "main-keys");
     setKeys(user, NEW_KEY);
     assertThat(user.awaitStatus(SNAPSHOT, "noon", "WrongKey").toString())
         .contains("Secret main-keys", "with the ID " + keyId);

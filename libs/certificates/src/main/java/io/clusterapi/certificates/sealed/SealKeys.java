@@ -41,6 +41,14 @@ public final class SealKeys {
     return new SealKeys(byId);
   }
 
+  /** The IDs of the well-formed keys in a text, whatever else it contains. */
+  public static List<String> findIds(String text) {
+    return KEY.matcher(text)
+        .results()
+        .map(key -> id(Base64.getDecoder().decode(key.group())))
+        .toList();
+  }
+
   /** The IDs of the keys, in their order. */
   public List<String> ids() {
     return List.copyOf(byId.keySet());

@@ -36,6 +36,7 @@ public final class DeletionGuard {
   private final ResourceStore store;
   private final ClusterSource clusters;
   private final Services services;
+  private final KeyGuard keys;
 
   /** The way to each service's {@link ReferenceSearch}. */
   @FunctionalInterface
@@ -54,6 +55,12 @@ public final class DeletionGuard {
     this.store = store;
     this.clusters = clusters;
     this.services = services;
+    this.keys = new KeyGuard(store, clusters);
+  }
+
+  /** The guard that edits must pass too. */
+  public KeyGuard keys() {
+    return keys;
   }
 
   /**
@@ -80,7 +87,8 @@ public final class DeletionGuard {
         .findUsers(object)
         .chain(direct ->
             ask(findServices(object, forced), object, lenient)
-                .map(answers -> decide(object, direct, answers, forced)));
+                .map(answers -> decide(object, direct, answers, forced)))
+        .call(() -> keys.checkDeletion(object, user));
   }
 
   private static StoredResource decide(

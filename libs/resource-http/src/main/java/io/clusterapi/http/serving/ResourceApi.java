@@ -132,7 +132,7 @@ public final class ResourceApi {
     kinds.forEach(kind -> this.kinds.put(kind.group() + "/" + kind.plural(), kind));
     this.representing = new Representing(rules, clock);
     this.reading = new ReadHandler(vertx, store, representing, new Readers(clock));
-    this.writing = new WriteHandler(store, rules, clock);
+    this.writing = new WriteHandler(store, rules, guard.keys(), clock);
     this.deleting = new DeleteHandler(store, rules, guard, reading, representing);
     this.scaling = new ScaleHandler(store, writing);
     this.eventing = new EventHandler(events, service);

@@ -7,6 +7,7 @@ import io.clusterapi.http.apply.FieldOwnership;
 import io.clusterapi.http.apply.SafeguardFields;
 import io.clusterapi.http.apply.StrategicMergePatch;
 import io.clusterapi.http.deletion.Holds;
+import io.clusterapi.http.deletion.KeyGuard;
 import io.clusterapi.http.deletion.PendingDeletions;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.Bodies;
@@ -47,12 +48,14 @@ public final class WriteHandler {
 
   private final ResourceStore store;
   private final ObjectRules rules;
+  private final KeyGuard keys;
   private final Clock clock;
   private final KeyedQueue<List<String>> retries = new KeyedQueue<>();
 
-  public WriteHandler(ResourceStore store, ObjectRules rules, Clock clock) {
+  public WriteHandler(ResourceStore store, ObjectRules rules, KeyGuard keys, Clock clock) {
     this.store = store;
     this.rules = rules;
+    this.keys = keys;
     this.clock = clock;
   }
 
@@ -363,6 +366,7 @@ public final class WriteHandler {
             ForcedReplacement.reject(
                 call, refused, () -> completeAndAdmit(call, next, Optional.empty())))
         .call(admitted -> checkLevel(kind, admitted.object(), existing))
+        .call(admitted -> keys.checkEdit(found, admitted.object(), call.user()))
         .chain(admitted ->
             withinQuota(
                 call, admitted, existing, () -> replaceAdmitted(call, found, admitted, notes)));

@@ -105,6 +105,16 @@ class DeletionGuardTest {
   }
 
   @Test
+  void aKeyGoesWithItsClusterOrItsNamespace() throws IOException {
+    StoredResource key = put("Secret", "team", "shop-ca", "data: {tls.key: YQ==}");
+    assertThat(isRefused(key, "eve")).isTrue();
+    assertThat(isRefused(key, DeletionGuard.NAMESPACES)).isFalse();
+
+    shopDeleting = true;
+    assertThat(isRefused(key, "eve")).isFalse();
+  }
+
+  @Test
   void anIdentityStaysUntilItsLastUserGoesAndNamesNoTenant() throws IOException {
     StoredResource source = put("AWSClusterStaticIdentity", "", "keys", "{}");
     put(

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.clusterapi.http.deletion.ClusterSource;
+import io.clusterapi.http.deletion.KeyGuard;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.ApiPath;
 import io.clusterapi.http.protocol.Representation;
@@ -40,10 +42,12 @@ class WriteHandlerTest {
   private static final String SECRETS = "/api/v1/namespaces/default/secrets";
 
   private final InMemoryStore store = new InMemoryStore();
+  private final KeyGuard keys = new KeyGuard(store, ClusterSource.of(store));
   private final WriteHandler writing =
       new WriteHandler(
           store,
           new ModelRules(),
+          keys,
           Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC));
 
   /** Helm and Argo CD put their namespace into everything they send. */
@@ -83,7 +87,7 @@ class WriteHandlerTest {
             return Uni.createFrom().item(object).emitOn(afterReading::add);
           }
         };
-    WriteHandler racing = new WriteHandler(store, slow, Clock.systemUTC());
+    WriteHandler racing = new WriteHandler(store, slow, keys, Clock.systemUTC());
     List<CompletableFuture<Answer>> answers = new ArrayList<>();
 
     for (int i = 0; i < 200; i++) {
@@ -277,7 +281,7 @@ class WriteHandlerTest {
             return new Features(List.of(Feature.field(6, "MachineDeployment", "spec.paused")));
           }
         };
-    WriteHandler gated = new WriteHandler(store, newer, Clock.systemUTC());
+    WriteHandler gated = new WriteHandler(store, newer, keys, Clock.systemUTC());
     Call apply = call(DEPLOYMENTS + "/md", "one", WriteHandler.APPLY_PATCH);
     done(gated.patch(apply, bytes(DEPLOYMENT.formatted(1, ""))));
 

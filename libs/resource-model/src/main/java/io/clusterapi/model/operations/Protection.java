@@ -9,7 +9,10 @@ import java.util.Map;
 public final class Protection {
   public static final String ANNOTATION = Groups.OPERATIONS + "/deletion-protection";
 
-  /** Lets one object that a protected Cluster uses be deleted, unless it holds its data or keys. */
+  /**
+   * Lets one object that a protected Cluster uses be deleted, unless it holds its data or keys.
+   * Also lets a Secret lose the keys of a snapshot, or of a Cluster without protection.
+   */
   public static final String ALLOW_DELETION = Groups.OPERATIONS + "/allow-deletion";
 
   /** Lets the deletion of a cluster destroy the volumes in a container that the cloud deletes. */

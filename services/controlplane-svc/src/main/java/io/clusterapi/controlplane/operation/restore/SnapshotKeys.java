@@ -6,6 +6,7 @@ import io.clusterapi.controlplane.pki.ClusterCertificates;
 import io.clusterapi.controlplane.pki.ClusterSecrets;
 import io.clusterapi.controlplane.pki.Credentials;
 import io.clusterapi.controlplane.storage.SnapshotManifest;
+import io.clusterapi.model.operations.Protection;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +37,13 @@ record SnapshotKeys(Request request, ClusterCertificates existing, SnapshotManif
             "AuthoritiesDiffer",
             SnapshotFit.isRecovery(request)
                 ? ("contains a different key than Secret %s, and the restore cannot overwrite that Secret."
-                        + " If you supplied that Secret, delete it."
+                        + " If you supplied that Secret, annotate it with %s=true and delete it."
                         + " If a credential rotation is changing the Secret, finish the rotation")
-                    .formatted(secret)
+                    .formatted(secret, Protection.ALLOW_DELETION)
                 : ("has a different key than Secret %s; choose a newer snapshot."
-                        + " If the key in that Secret is the wrong one, delete the Secret, so that it is restored"
-                        + " from the snapshot")
-                    .formatted(secret));
+                        + " If the key in that Secret is the wrong one, annotate the Secret with %s=true"
+                        + " and delete it, so that it is restored from the snapshot")
+                    .formatted(secret, Protection.ALLOW_DELETION));
       }
     }
     return lost;

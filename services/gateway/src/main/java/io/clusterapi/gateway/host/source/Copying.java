@@ -118,17 +118,25 @@ final class Copying {
             // Another gateway was faster.
             return Future.succeededFuture();
           }
+          Supplier<Future<Void>> update =
+              () -> {
+                copy.withObject("/metadata").put("resourceVersion", existing.version());
+                return side.send("PUT", source.path(), copy).compose(Copying::check);
+              };
           if (replace) {
-            // The users of the old object get the new one, so they must not hold the old.
+            // The users of the old object get the new one, so they must not hold the old. A Secret
+            // with keys in use cannot be deleted, but accepts an edit that keeps them.
             return sendDeletion(source, optionsFor(existing).put("gracePeriodSeconds", 0), side)
-                .compose(_ -> create.get());
+                .compose(
+                    _ -> create.get(),
+                    failure ->
+                        failure instanceof Refused ? update.get() : Future.failedFuture(failure));
           }
           if (existing.isOriginal()) {
             // Somebody has just created this object, and it is not the gateway's to change.
             return Future.succeededFuture();
           }
-          copy.withObject("/metadata").put("resourceVersion", existing.version());
-          return side.send("PUT", source.path(), copy).compose(Copying::check);
+          return update.get();
         });
   }
 
