@@ -88,7 +88,7 @@ public final class FakeApi implements AutoCloseable {
   /** The requests, as method and path, that get 403. */
   public volatile Predicate<String> forbidden = _ -> false;
 
-  /** The gateway's routes "rollouts" and "upgrades". One without an entry is forbidden. */
+  /** The gateway's routes "rollouts", "upgrades" and "plans". One without an entry is forbidden. */
   public final Map<String, UnaryOperator<JsonNode>> routes = new ConcurrentHashMap<>();
 
   public volatile String gitVersion = "v1.35.0";
@@ -245,7 +245,7 @@ public final class FakeApi implements AutoCloseable {
       } else if (path.equals(Features.PATH)) {
         level = JSON.readTree(exchange.getRequestBody()).path("level").asInt(level);
         answer(exchange, 200, JSON.createObjectNode().put("level", level));
-      } else if (path.matches("/apis/clusterctl.*/(rollouts|upgrades)")) {
+      } else if (path.matches("/apis/clusterctl.*/(rollouts|upgrades|plans)")) {
         UnaryOperator<JsonNode> route = routes.get(path.replaceAll(".*/", ""));
         JsonNode body = JSON.readTree(exchange.getRequestBody());
         answer(

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.FakeApi;
 import io.clusterapi.clusterctl.TestObjects;
+import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.embedded.test.Background;
 import io.clusterapi.model.Mapper;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -194,6 +196,54 @@ class ClusterctlTest extends CommandTest {
     assertThat(List.of(out.toString(), err.toString()))
         .allSatisfy(text ->
             assertThat(text).contains("AWSCluster demo", "Unauthorized: the key has expired\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--wait=false, demo, true, true",
+    "--wait=false, demo, false, true",
+    "--wait=false, y, true, false",
+    "--wait=false, '', false, false",
+    "--after=1h, '', true, false"
+  })
+  void onATerminalADeletionShowsItsPreviewAndAsks(
+      String option, String answer, boolean mayPlan, boolean deleted) {
+    putReadyCluster();
+    ObjectNode plan = Mapper.json().createObjectNode().put("allowed", true);
+    plan.putArray("machines").addObject().put("name", "demo-md-0-a");
+    if (mayPlan) {
+      server.routes.put("plans", _ -> plan);
+    }
+
+    assertThat(deleteOnTerminal(answer, option)).isEqualTo(deleted ? 0 : 1);
+
+    assertThat(out.toString())
+        .containsSubsequence(
+            "would destroy", mayPlan ? "demo-md-0-a" : "no preview", "Type the cluster's name");
+    assertThat(server.object(CLUSTER).path("metadata").has("deletionTimestamp")).isEqualTo(deleted);
+    assertThat(err.toString().contains("not confirmed")).isEqualTo(!deleted);
+  }
+
+  @Test
+  void yesSkipsThePreviewAndTheQuestion() {
+    putReadyCluster();
+
+    assertThat(deleteOnTerminal("", "--wait=false --yes")).isZero();
+    assertThat(out).hasToString("Deletion of cluster team/demo has begun.\n");
+  }
+
+  private int deleteOnTerminal(String answer, String options) {
+    Terminal plain = terminal(folder);
+    return Clusterctl.run(
+        new Terminal(
+            plain.out(),
+            plain.err(),
+            new ByteArrayInputStream((answer + "\n").getBytes(StandardCharsets.UTF_8)),
+            true,
+            environment,
+            folder,
+            plain.clock()),
+        ("delete cluster demo " + options).split(" "));
   }
 
   @Test

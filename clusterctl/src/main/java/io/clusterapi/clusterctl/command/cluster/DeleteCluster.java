@@ -77,6 +77,11 @@ public final class DeleteCluster implements Runnable {
   @Option(names = "--cancel", description = "Cancels the cluster's scheduled deletions.")
   private boolean cancel;
 
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Skips the preview and the confirmation prompt on a terminal.")
+  private boolean yes;
+
   DeleteCluster(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -90,6 +95,9 @@ public final class DeleteCluster implements Runnable {
     ApiClient api = management.connect(terminal);
     String namespace = management.namespace(api);
     PlannedDeletion planned = new PlannedDeletion(api, terminal.out(), namespace, name);
+    if (terminal.interactive() && !yes && !dryRun && !cancel) {
+      planned.confirm(Optional.ofNullable(after), terminal);
+    }
     if (dryRun) {
       planned.preview(Optional.ofNullable(after));
     } else if (after != null) {

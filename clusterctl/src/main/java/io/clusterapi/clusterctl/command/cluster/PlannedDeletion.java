@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.clusterctl.ApiClient;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.options.Management;
+import io.clusterapi.clusterctl.command.options.Terminal;
 import io.clusterapi.model.Groups;
 import io.clusterapi.model.check.CheckRequest;
 import io.clusterapi.model.conversion.Durations;
@@ -22,7 +23,36 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
   private static final String REQUEST = "DeletionRequest";
 
   void preview(Optional<String> gracePeriod) {
+    print(requestPlan(newPlanRequest(readCluster(), gracePeriod)));
+    out.println("Nothing was deleted.");
+  }
+
+  /**
+   * Shows the preview, and fails unless the user agrees. A deletion that has begun needs neither.
+   */
+  void confirm(Optional<String> gracePeriod, Terminal terminal) {
     ObjectNode cluster = readCluster();
+    if (cluster.path("metadata").has("deletionTimestamp")) {
+      return;
+    }
+    ObjectNode request = newPlanRequest(cluster, gracePeriod);
+    Optional<JsonNode> plan = Optional.empty();
+    try {
+      plan = Optional.of(requestPlan(request));
+    } catch (Failure failure) {
+      // A user may be allowed to delete a Cluster, but not to create plans.
+      out.printf(
+          "Deleting cluster %s/%s would destroy all its machines and infrastructure.%n"
+              + "There is no preview: %s%n",
+          namespace, name, failure.getMessage());
+    }
+    plan.ifPresent(this::print);
+    if (!terminal.ask("Type the cluster's name to delete it: ").equals(name)) {
+      throw new Failure("The deletion was not confirmed. Nothing has changed.", "");
+    }
+  }
+
+  private ObjectNode newPlanRequest(ObjectNode cluster, Optional<String> gracePeriod) {
     ObjectNode body = JsonNodeFactory.instance.objectNode().put("cluster", name);
     ObjectNode change = body.putArray("changes").addObject();
     if (gracePeriod.isPresent()) {
@@ -34,20 +64,23 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
           .put("kind", "Cluster")
           .put("name", name);
     }
-    JsonNode plan =
-        api.post(
-            "/apis/%s/namespaces/%s/plans".formatted(CheckRequest.API_VERSION, namespace),
-            body,
-            "plan the deletion of cluster " + name);
+    return body;
+  }
+
+  private JsonNode requestPlan(ObjectNode request) {
+    return api.post(
+        "/apis/%s/namespaces/%s/plans".formatted(CheckRequest.API_VERSION, namespace),
+        request,
+        "plan the deletion of cluster " + name);
+  }
+
+  /** Fails if the API would reject the deletion. */
+  private void print(JsonNode plan) {
     if (!plan.path("allowed").asBoolean()) {
       throw new Failure(
           "The deletion would be rejected.",
           String.join("\n", plan.path("refusals").findValuesAsText("message")));
     }
-    print(plan);
-  }
-
-  private void print(JsonNode plan) {
     out.printf("Deleting cluster %s/%s would destroy:%n", namespace, name);
     printSection(
         "Objects",
@@ -75,7 +108,6 @@ record PlannedDeletion(ApiClient api, PrintWriter out, String namespace, String 
       out.println("This preview is incomplete.");
     }
     plan.path("notes").forEach(note -> out.println(note.asText()));
-    out.println("Nothing was deleted.");
   }
 
   private static String describe(JsonNode resource) {
