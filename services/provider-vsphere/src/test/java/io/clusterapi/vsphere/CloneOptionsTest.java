@@ -65,11 +65,14 @@ class CloneOptionsTest extends OnSimulator<VSphereFixture> {
          "systemd":{"units":[{"name":"coreos-metadata.service","enabled":true}]}}
         """;
     run.surroundings().secrets().put(run.snapshot().namespace(), "w-0", Map.of("value", config));
-    run.until("it is provisioned", () -> run.provisioned("w-0"));
+    run.until("it is cloned", () -> count("virtual-machine") == 1);
 
     assertThat(shown("config.extraConfig"))
-        .contains("guestinfo.ignition.config.data")
+        .contains("<key>guestinfo.ignition.config.data</key>")
         .doesNotContain("guestinfo.userdata");
+    run.until(
+        "the config is removed",
+        () -> !shown("config.extraConfig").contains("<key>guestinfo.ignition.config.data</key>"));
     var files = cloud.simulator().machines().all().iterator().next().files();
     await().until(() -> files.exists("/run/metadata/coreos"));
     assertThat(files.readText("/run/metadata/coreos")).contains("COREOS_CUSTOM_HOSTNAME=w-0\n");

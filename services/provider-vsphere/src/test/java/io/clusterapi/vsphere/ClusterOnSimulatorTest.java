@@ -13,6 +13,7 @@ import io.clusterapi.model.usage.UsageMarks;
 import io.clusterapi.provider.contract.OnSimulator;
 import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.lifecycle.UpstreamObjects;
+import io.clusterapi.provider.part.PartState;
 import io.clusterapi.simulator.cloud.Fault;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -143,6 +144,7 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
     closed.getSpec().allowedNamespaces = null;
     ProviderRun run = provisioned(closed, VSphereFixture.cluster(), VSphereFixture.template());
     run.create();
+    run.machines().forEach(machine -> untilFinished(run, machine));
     var calls = Map.copyOf(cloud.simulator().faults().calls());
 
     run.edit(
@@ -274,8 +276,16 @@ class ClusterOnSimulatorTest extends OnSimulator<VSphereFixture> {
   private int searchesFor(ProviderRun run, String machine) {
     int before = cloud.simulator().faults().calls().getOrDefault("vsphere:FindByUuid", 0);
     run.provision(machine, false, "");
-    run.until("it is provisioned", () -> run.provisioned(machine));
+    untilFinished(run, machine);
     return cloud.simulator().faults().calls().get("vsphere:FindByUuid") - before;
+  }
+
+  private static void untilFinished(ProviderRun run, String machine) {
+    run.until(
+        "it is provisioned, and its bootstrap data is removed",
+        () ->
+            run.provisioned(machine)
+                && run.machineParts(machine).values().stream().allMatch(PartState::ready));
   }
 
   @Test

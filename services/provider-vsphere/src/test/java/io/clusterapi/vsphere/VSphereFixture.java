@@ -284,6 +284,11 @@ class VSphereFixture implements ProviderFixture {
   }
 
   @Override
+  public Set<String> callsAfterBoot() {
+    return Set.of("vsphere:ReconfigVM_Task");
+  }
+
+  @Override
   public boolean host(LedgerEntry entry) {
     return entry.type().equals("virtual-machine");
   }

@@ -16,7 +16,7 @@ class VSphereInheritanceTest extends InheritanceContract<VSphereFixture> {
   }
 
   @Test
-  void anInheritedMachineIsMarkedAndIsSwitchedOnAgain() {
+  void anInheritedMachineIsMarkedLosesItsBootstrapDataAndIsSwitchedOnAgain() {
     ProviderRun run = arrive();
     assertThat(surveyAll(run)).isEmpty();
     run.until("it is provisioned", () -> run.provisioned("w-0"));
@@ -25,6 +25,9 @@ class VSphereInheritanceTest extends InheritanceContract<VSphereFixture> {
     run.until(
         "it is marked",
         () -> vim.property(moref, "config.extraConfig").contains(MachineParts.OWNER_UID));
+    run.until(
+        "its bootstrap data is removed",
+        () -> !vim.property(moref, "config.extraConfig").contains("guestinfo.userdata"));
 
     vim.powerOff(moref);
     await(() -> vim.property(moref, "runtime.powerState").contains("poweredOff"));

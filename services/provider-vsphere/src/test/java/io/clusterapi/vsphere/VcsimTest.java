@@ -18,11 +18,13 @@ import io.clusterapi.provider.contract.ProviderRun;
 import io.clusterapi.provider.contract.Surroundings;
 import io.clusterapi.simulator.Simulator;
 import io.clusterapi.vsphere.cloud.VSphereReader;
+import io.clusterapi.vsphere.planning.PartKinds;
 import io.clusterapi.vsphere.planning.VSphereCheck;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -74,9 +76,12 @@ class VcsimTest extends OnSimulator<VSphereFixture> {
     ProviderRun run = provisioned(VSphereFixture.cluster(), template());
 
     run.create();
+    assertThat(option(run, "guestinfo.userdata")).isNotEmpty();
     run.restart();
-    run.tick();
+    run.during(Duration.ofMinutes(1));
 
+    assertThat(option(run, "guestinfo.userdata")).isEmpty();
+    assertThat(option(run, "guestinfo.metadata")).isNotEmpty();
     assertThat(virtualMachines()).hasSize(before.size() + 2).contains("cp-0", "w-0");
     VSphereMachine worker = run.object(VSphereMachine.class, "w-0");
     assertThat(worker.getSpec().providerID).startsWith("vsphere://");
@@ -129,6 +134,14 @@ class VcsimTest extends OnSimulator<VSphereFixture> {
     spec.customVMXKeys = Map.of("SET.guest.toolsRunningStatus", "guestToolsRunning");
     spec.network.devices.getFirst().skipIPAllocation = true;
     return template;
+  }
+
+  /** The last value: this version of vcsim appends an option where vCenter replaces it. */
+  private static String option(ProviderRun run, String key) {
+    String moref = run.machineParts("cp-0").get(PartKinds.KEY_MACHINE).attribute("object");
+    return new VimByHand(address)
+        .property(moref, "config.extraConfig")
+        .replaceFirst("(?s).*<key>" + key + "</key><value[^>]*>([^<]*)<.*", "$1");
   }
 
   private static List<String> virtualMachines() throws IOException {

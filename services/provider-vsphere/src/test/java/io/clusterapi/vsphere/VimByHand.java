@@ -53,7 +53,7 @@ final class VimByHand {
         "VirtualMachine",
         reference("FindByInventoryPath", "<inventoryPath>%s</inventoryPath>".formatted(template)),
         ("<folder type=\"Folder\">%s</folder><name>%s</name><spec><location><pool type=\"ResourcePool\">%s</pool></location>"
-                + "<template>false</template><config><instanceUuid>%s</instanceUuid>%s%s</config><powerOn>false</powerOn></spec>")
+                + "<template>false</template><config><instanceUuid>%s</instanceUuid>%s%s%s</config><powerOn>false</powerOn></spec>")
             .formatted(
                 reference(
                     "FindByInventoryPath",
@@ -66,7 +66,8 @@ final class VimByHand {
                 option(
                     "guestinfo.metadata",
                     Base64.getEncoder().encodeToString(metadata.getBytes(StandardCharsets.UTF_8))),
-                option("guestinfo.metadata.encoding", "base64")));
+                option("guestinfo.metadata.encoding", "base64"),
+                option("guestinfo.userdata", "#cloud-config")));
     String question =
         "<uuid>%s</uuid><vmSearch>true</vmSearch><instanceUuid>true</instanceUuid>"
             .formatted(instance);

@@ -57,7 +57,10 @@ record CallLog(
     for (String call : more(before, ready)) {
       (fixture.changes(call) ? making : reading).add(call);
     }
-    List<String> removing = more(ready, end).stream().filter(fixture::changes).toList();
+    List<String> removing =
+        more(ready, end).stream()
+            .filter(call -> fixture.changes(call) && !fixture.callsAfterBoot().contains(call))
+            .toList();
     Map<String, Integer> counts = new HashMap<>(ready);
     counts.replaceAll((call, count) -> count - before.getOrDefault(call, 0));
     return new CallLog(

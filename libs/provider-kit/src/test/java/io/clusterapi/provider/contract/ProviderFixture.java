@@ -88,6 +88,11 @@ public interface ProviderFixture extends AutoCloseable {
   /** Whether a call, {@code service:Action}, changes the cloud. */
   boolean changes(String call);
 
+  /** Modifying calls that go on after a machine is provisioned, and that no deletion makes. */
+  default Set<String> callsAfterBoot() {
+    return Set.of();
+  }
+
   /** Whether a call gets cases. A second fixture of a cloud leaves out the calls of the first. */
   default boolean covers(String call) {
     return true;

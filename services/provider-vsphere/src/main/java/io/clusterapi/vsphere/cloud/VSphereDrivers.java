@@ -5,6 +5,7 @@ import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.secret.BootstrapData;
 import io.clusterapi.vsphere.cloud.client.VSphereCalls;
 import io.clusterapi.vsphere.cloud.inventory.ZoneDriver;
+import io.clusterapi.vsphere.cloud.machine.DataRemovalDriver;
 import io.clusterapi.vsphere.cloud.machine.MachineDriver;
 import java.time.Clock;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class VSphereDrivers {
     return List.of(
         new VCenterDriver(calls),
         new ZoneDriver(calls, steady),
-        new MachineDriver(calls, bootstrap, wall, steady));
+        new MachineDriver(calls, bootstrap, wall, steady),
+        new DataRemovalDriver(calls));
   }
 }

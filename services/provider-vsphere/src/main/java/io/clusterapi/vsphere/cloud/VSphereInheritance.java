@@ -66,6 +66,11 @@ public final class VSphereInheritance implements Inheritance {
             PartOutcome.ready(found.instanceUuid(), found.attributes(""))));
   }
 
+  @Override
+  public boolean mayBeMade(String kind) {
+    return kind.equals(PartKinds.DATA_REMOVAL);
+  }
+
   /** Writes the advanced options that name the owner. The driver reports a missing machine. */
   @Override
   public Uni<Void> claim(PartTry attempt, String id) {

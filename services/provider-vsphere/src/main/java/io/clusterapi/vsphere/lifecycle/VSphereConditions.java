@@ -17,6 +17,9 @@ final class VSphereConditions {
   static final String PROVISIONED = "VirtualMachineProvisioned";
   static final String POWERED_OFF = "GuestSoftPowerOffSucceeded";
 
+  /** It only exists while the removal fails, and is no part of Ready. Upstream lacks it. */
+  static final String DATA_REMOVED = "BootstrapDataRemoved";
+
   static final String AVAILABLE = "Available";
   static final String UNREACHABLE = "VCenterUnreachable";
   static final String DELETING = "Deleting";

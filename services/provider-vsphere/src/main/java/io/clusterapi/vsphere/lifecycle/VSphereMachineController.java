@@ -236,7 +236,23 @@ public final class VSphereMachineController
         .ifPresentOrElse(
             text -> conditions.set(HostPlacement.CONDITION, false, HostPlacement.REASON, text),
             () -> conditions.remove(HostPlacement.CONDITION));
+    reportDataRemoval(conditions, plan.parts());
     status(object).conditions = conditions.summarize(VSphereConditions.PROVISIONED).list();
+  }
+
+  private static void reportDataRemoval(VSphereConditions conditions, Parts parts) {
+    parts
+        .part(PartKinds.KEY_DATA_REMOVAL)
+        .map(PartState::message)
+        .map(why ->
+            ("The virtual machine's guestinfo still contains its bootstrap data, with credentials"
+                    + " of the cluster. The provider keeps trying to remove it, which needs the"
+                    + " privilege VirtualMachine.Config.AdvancedConfig. %s")
+                .formatted(why))
+        .ifPresentOrElse(
+            text ->
+                conditions.set(VSphereConditions.DATA_REMOVED, false, "BootstrapDataRemains", text),
+            () -> conditions.remove(VSphereConditions.DATA_REMOVED));
   }
 
   private static void condition(

@@ -10,6 +10,7 @@ import io.clusterapi.model.infrastructure.vsphere.VSphereNetworkSpec;
 import io.clusterapi.provider.lifecycle.InfraMachineController.HostContext;
 import io.clusterapi.provider.part.DesiredParts;
 import io.clusterapi.provider.part.PartSpec;
+import io.clusterapi.provider.part.PartState;
 import io.clusterapi.provider.part.Parts;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The part of one machine: its virtual machine. */
+/** The parts of one machine: its virtual machine, and the removal of its bootstrap data. */
 public final class MachineParts {
   /** The default wait before the power is cut. */
   static final int SOFT_TIMEOUT_SECONDS = 300;
@@ -39,6 +40,8 @@ public final class MachineParts {
   /** The parameters with which the virtual machine was cloned; empty before that. */
   private final Optional<Params.Machine> before;
 
+  private final boolean booted;
+
   public MachineParts(
       VSphereMachine machine, HostContext<VSphereCluster> context, Parts machineParts) {
     this.machine = machine;
@@ -57,6 +60,20 @@ public final class MachineParts {
             .part(PartKinds.KEY_MACHINE)
             .filter(part -> part.exists() && !part.parameters().isEmpty())
             .map(part -> DeploymentZones.read(part.parameters(), Params.Machine.class));
+    this.booted =
+        machineParts
+            .ready(PartKinds.KEY_MACHINE)
+            .filter(part -> context.request().joined() || hasAddress(part))
+            .isPresent();
+  }
+
+  /**
+   * cloud-init and Ignition read their data before the guest's network starts. Running guest tools
+   * prove nothing, because they start before cloud-init.
+   */
+  private static boolean hasAddress(PartState machine) {
+    // Each line ends with the addresses of one device.
+    return machine.attribute("networks").lines().anyMatch(device -> !device.endsWith("|"));
   }
 
   /**
@@ -64,11 +81,17 @@ public final class MachineParts {
    * it.
    */
   public DesiredParts desired(PoolAddresses addresses, Optional<Params.ZoneServer> zoneServer) {
-    return DesiredParts.all(
-        List.of(
-            PartSpec.of(PartKinds.KEY_MACHINE, PartKinds.MACHINE, parameters(addresses, zoneServer))
-                .watched()
-                .irreplaceable()));
+    PartSpec host =
+        PartSpec.of(PartKinds.KEY_MACHINE, PartKinds.MACHINE, parameters(addresses, zoneServer))
+            .watched()
+            .irreplaceable();
+    PartSpec removal =
+        PartSpec.of(
+                PartKinds.KEY_DATA_REMOVAL,
+                PartKinds.DATA_REMOVAL,
+                new Params.DataRemoval(instanceUuid))
+            .after(PartKinds.KEY_MACHINE);
+    return DesiredParts.all(booted ? List.of(host, removal) : List.of(host));
   }
 
   /** The machine's spec in its failure domain. */

@@ -170,4 +170,7 @@ public final class Params {
       Map<String, String> marks,
       List<String> tags,
       @JsonInclude(JsonInclude.Include.NON_NULL) ZoneServer zoneServer) {}
+
+  /** The virtual machine whose bootstrap data is removed. */
+  public record DataRemoval(String instanceUuid) {}
 }

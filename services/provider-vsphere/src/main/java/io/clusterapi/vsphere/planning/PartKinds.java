@@ -5,9 +5,11 @@ public final class PartKinds {
   public static final String VCENTER = "vsphere/vcenter";
   public static final String ZONE = "vsphere/deployment-zone";
   public static final String MACHINE = "vsphere/virtual-machine";
+  public static final String DATA_REMOVAL = "vsphere/bootstrap-data-removal";
 
   public static final String KEY_VCENTER = "vcenter";
   public static final String KEY_MACHINE = "virtual-machine";
+  public static final String KEY_DATA_REMOVAL = "bootstrap-data-removal";
 
   /** Attribute of a vCenter: its latest identity. The part's identifier keeps the first. */
   public static final String VCENTER_UUID = "instanceUuid";

@@ -3,11 +3,7 @@ package io.clusterapi.vsphere.cloud.machine;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.clusterapi.model.ipam.IpRange;
-import io.clusterapi.provider.secret.IgnitionData;
 import io.clusterapi.vsphere.planning.Params;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -15,39 +11,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 
 /**
- * Builds what a guest reads about itself: cloud-init's metadata, with the network by MAC address,
- * and the bootstrap data.
+ * Builds what a guest reads about itself: cloud-init's metadata, with the network by MAC address.
  */
 final class GuestMetadata {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private GuestMetadata() {}
-
-  /** The options that hand the bootstrap data to cloud-init or to Ignition. */
-  static Map<String, String> bootstrapOptions(byte[] data) {
-    String key =
-        IgnitionData.version(data).isPresent()
-            ? "guestinfo.ignition.config.data"
-            : "guestinfo.userdata";
-    return Map.of(key, compressed(data), key + ".encoding", "gzip+base64");
-  }
-
-  /**
-   * Compresses the data: vCenter refuses options of more than 64 KB, and bootstrap data can be
-   * nearly as large.
-   */
-  private static String compressed(byte[] data) {
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
-      gzip.write(data);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return Base64.getEncoder().encodeToString(packed.toByteArray());
-  }
 
   /**
    * @param biosUuid lets the kubelet set the providerID without a cloud controller manager

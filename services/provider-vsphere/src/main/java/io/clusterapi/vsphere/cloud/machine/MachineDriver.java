@@ -118,7 +118,7 @@ public final class MachineDriver implements PartDriver {
         .flatMap(placement ->
             bootstrap
                 .read(machine.bootstrap().namespace(), machine.bootstrap().secret())
-                .map(GuestMetadata::bootstrapOptions)
+                .map(BootstrapOptions::of)
                 .flatMap(data ->
                     version(attempt.account(), machine)
                         .map(newest -> CloneSpec.of(machine, placement, data, newest)))
