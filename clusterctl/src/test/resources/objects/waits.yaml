@@ -176,6 +176,10 @@ Machine/m:
 {cause: VolumesAttached, says: "pv-1", next: "kubectl describe machine m -n team", objects: {
   Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForVolumeDetach, message: "pv-1"}]}}}}
 ---
+{cause: DisksErasing, says: "erasing the disks of machine abc123", next: "kubectl describe machine m -n team", objects: {
+  Machine/m: {metadata: {deletionTimestamp: "2026-01-01T02:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForInfrastructureDeletion},
+    {type: InfrastructureReady, status: "False", reason: ErasingDisks, message: "MAAS is erasing the disks of machine abc123"}]}}}}
+---
 {cause: MachineDeleting, says: "is being deleted", next: "kubectl describe machine m -n team", objects: {
   AWSMachine/m: {status: {conditions: [{type: InstanceReady, status: "False", reason: InstanceTerminated, message: "an echo", severity: "Error"}]}},
   Machine/m: {metadata: {deletionTimestamp: "2026-01-01T11:00:00Z"}, status: {conditions: [{type: Deleting, status: "True", reason: WaitingForInfrastructureDeletion}]}}}}

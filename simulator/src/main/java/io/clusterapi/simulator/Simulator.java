@@ -6,6 +6,7 @@ import io.clusterapi.simulator.azure.aks.Aks;
 import io.clusterapi.simulator.azure.aks.AksControls;
 import io.clusterapi.simulator.cloud.Faults;
 import io.clusterapi.simulator.cloud.Ledger;
+import io.clusterapi.simulator.cloud.Resource;
 import io.clusterapi.simulator.cloud.World;
 import io.clusterapi.simulator.docker.EngineApi;
 import io.clusterapi.simulator.http.CloudApi;
@@ -283,6 +284,11 @@ public final class Simulator implements AutoCloseable {
 
   public Ledger ledger() {
     return ledger;
+  }
+
+  /** All that the clouds store, including what their APIs do not show. */
+  public List<Resource> resources() {
+    return world.all();
   }
 
   public Faults faults() {

@@ -66,6 +66,7 @@ public enum Cause {
   SuccessorBlocked(Repair),
   Draining(Promise.DRAIN),
   VolumesAttached(Promise.VOLUMES),
+  DisksErasing(Promise.ERASURE),
   MachineDeleting(Promise.MACHINE_DELETION),
 
   // control planes, MachineDeployments and MachinePools

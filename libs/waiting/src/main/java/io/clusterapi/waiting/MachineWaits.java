@@ -164,7 +164,10 @@ final class MachineWaits {
             .min(Trouble.WORST_FIRST);
     Optional<Wait> failure = trouble.map(one -> one.toWait(machine, WHO, facts));
     if (Facts.isDeleting(machine)) {
-      return Pauses.ofObject(machine).or(() -> failure).orElseGet(() -> leaving(machine));
+      return Pauses.ofObject(machine)
+          .or(() -> failure)
+          .or(() -> findErasure(machine, host))
+          .orElseGet(() -> leaving(machine));
     }
     Optional<Wait> lasting = failure.filter(wait -> wait.need() == Need.Repair);
     return network
@@ -312,6 +315,20 @@ final class MachineWaits {
             .look("If the cluster has no CNI plugin, install one. To see the Node's state", look)
         : wait.because(node)
             .unattended(node.isRoutine() && !node.type().equals("NodeHealthy"), look);
+  }
+
+  /** A defective server never finishes and reports no failure, so the answer does not reassure. */
+  private static Optional<Wait> findErasure(ObjectNode machine, Optional<ObjectNode> host) {
+    return Stream.concat(host.stream(), Stream.of(machine))
+        .flatMap(Reported::all)
+        .filter(one -> one.cause() == Cause.DisksErasing)
+        .findFirst()
+        .map(erasure ->
+            Wait.of(Cause.DisksErasing, WHO + " is waiting for its server's disks to be erased")
+                .about(machine)
+                .because(erasure)
+                .since(Facts.deleted(machine))
+                .unattended(false, Facts.kubectl("describe", machine)));
   }
 
   private Wait leaving(ObjectNode machine) {

@@ -61,6 +61,11 @@ enum Promise {
       "the Pods on the Node and their disruption budgets",
       "Find the Pods that cannot be evicted"),
   VOLUMES(30, "the cluster's CSI driver", "Find the volumes that are still attached"),
+  // Overwriting a hard disk of 16 TB takes most of a day.
+  ERASURE(
+      24 * 60,
+      "the cloud, which erases the server's disks",
+      "Check in the cloud that the server is running and still erasing its disks"),
   MACHINE_DELETION(
       90,
       "machine-svc and the provider",

@@ -11,6 +11,7 @@ import io.clusterapi.maas.cloud.MaasImageSource;
 import io.clusterapi.maas.cloud.MaasInheritance;
 import io.clusterapi.maas.cloud.MaasReader;
 import io.clusterapi.maas.cloud.MaasSettings;
+import io.clusterapi.maas.cloud.ReleasePolicy;
 import io.clusterapi.maas.lifecycle.MaasClusterController;
 import io.clusterapi.maas.planning.MaasCheck;
 import io.clusterapi.provider.check.CloudCheck;
@@ -78,7 +79,7 @@ public class MaasBeans {
             client,
             bootstrap,
             new WorkloadNodes(secrets::secret, workloads, Infrastructure.getDefaultWorkerPool()),
-            settings.markFailedBroken(),
+            new ReleasePolicy(settings.markFailedBroken(), settings.eraseDisks()),
             new SteadyClock(Clock.systemUTC())),
         new MaasInheritance(client),
         new MaasHostInventory(client, MaasClusterController.ACCOUNT),

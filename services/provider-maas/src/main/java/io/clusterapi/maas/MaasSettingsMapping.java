@@ -26,4 +26,9 @@ public interface MaasSettingsMapping {
   @WithName("mark-failed-broken")
   @WithDefault("true")
   boolean markFailedBroken();
+
+  /** Whether MAAS must erase a machine's disks before anybody else gets it. */
+  @WithName("erase-disks")
+  @WithDefault("true")
+  boolean eraseDisks();
 }

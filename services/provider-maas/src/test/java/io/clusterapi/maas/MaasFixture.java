@@ -11,6 +11,7 @@ import io.clusterapi.maas.cloud.MaasHostInventory;
 import io.clusterapi.maas.cloud.MaasImageSource;
 import io.clusterapi.maas.cloud.MaasInheritance;
 import io.clusterapi.maas.cloud.MaasSettings;
+import io.clusterapi.maas.cloud.ReleasePolicy;
 import io.clusterapi.maas.lifecycle.MaasClusterController;
 import io.clusterapi.maas.planning.PartKinds;
 import io.clusterapi.model.infrastructure.maas.MaasCluster;
@@ -30,6 +31,7 @@ import io.clusterapi.provider.driver.PartDriver;
 import io.clusterapi.provider.image.ImageSource;
 import io.clusterapi.provider.limit.SteadyClock;
 import io.clusterapi.provider.service.ProviderService;
+import io.clusterapi.simulator.SimulatorSettings;
 import io.clusterapi.simulator.cloud.LedgerEntry;
 import io.clusterapi.simulator.maas.MaasCloud;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -44,6 +46,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +60,40 @@ final class MaasFixture implements ProviderFixture {
   private final Map<String, String> nodes = new ConcurrentHashMap<>();
   private volatile boolean credentials = true;
   private volatile String key = MaasCloud.API_KEY;
+  private final Duration releaseDelay;
+  private boolean eraseDisks = true;
   private MaasClient client;
+
+  MaasFixture() {
+    this(Duration.ZERO);
+  }
+
+  /**
+   * @param releaseDelay real duration of each release or erasure
+   */
+  MaasFixture(Duration releaseDelay) {
+    this.releaseDelay = releaseDelay;
+  }
+
+  @Override
+  public SimulatorSettings simulator(SimulatorSettings usual) {
+    var maas = usual.maas();
+    return new SimulatorSettings(
+        usual.host(),
+        usual.port(),
+        usual.data(),
+        usual.loadBalancerAddresses(),
+        usual.aws(),
+        usual.azure(),
+        new io.clusterapi.simulator.maas.MaasSettings(
+            maas.deployDelay(), releaseDelay, maas.machines(), maas.dnsPort()),
+        usual.vsphere());
+  }
+
+  /** Takes effect at the next start. */
+  void keepDisks() {
+    eraseDisks = false;
+  }
 
   @Override
   public ProviderService<?, ?, ?> service() {
@@ -85,7 +121,7 @@ final class MaasFixture implements ProviderFixture {
           nodes.put(names.getFirst(), providerId);
           return Uni.createFrom().voidItem();
         },
-        true,
+        new ReleasePolicy(true, eraseDisks),
         SteadyClock.with(around.clock()));
   }
 

@@ -13,7 +13,11 @@ import java.util.function.Consumer;
 /** Common steps of tests with a simulated MAAS. */
 abstract class MaasOnSimulator extends OnSimulator<MaasFixture> {
   MaasOnSimulator() {
-    super(new MaasFixture());
+    this(new MaasFixture());
+  }
+
+  MaasOnSimulator(MaasFixture fixture) {
+    super(fixture);
   }
 
   ProviderRun provisioned() {

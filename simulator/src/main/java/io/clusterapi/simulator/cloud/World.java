@@ -153,6 +153,16 @@ public final class World implements AutoCloseable {
     return read(_ -> warm.countReads());
   }
 
+  /** Every resource of every cloud. */
+  public List<Resource> all() {
+    lock.lock();
+    try {
+      return partitions.values().stream().flatMap(resources -> resources.all().stream()).toList();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Every resource of a type in all scopes. */
   public List<Resource> everywhere(String cloud, String type) {
     lock.lock();

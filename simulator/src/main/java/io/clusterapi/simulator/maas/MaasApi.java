@@ -159,7 +159,7 @@ final class MaasApi implements CloudApi {
       case "GET domains" -> read("ListDomains", _ -> named(Inventory.DOMAINS));
       case "GET tags" -> read("ListTags", call -> named(Tags.names(call.view())));
       case "POST tags" -> administer("CreateTag", 200, Tags::create);
-      case "POST tags/ update_nodes" -> administer("TagMachines", 200, Tags::addToMachines);
+      case "POST tags/ update_nodes" -> administer("TagMachines", 200, Tags::updateMachines);
       case "GET boot-resources" -> read("ListBootResources", BootResources::list);
       case "GET boot-resources/" -> read("ReadBootResource", BootResources::read);
       case "POST boot-resources" -> administer("CreateBootResource", 201, BootResources::create);

@@ -20,6 +20,12 @@ import java.util.function.BiConsumer;
 
 /** What happens to machines after MAAS has answered: installing, booting, releasing. */
 final class MachineLife {
+  /** Hidden field: the user data that a deployed system has stored on its disk. */
+  private static final String DISK = "disk";
+
+  /** Hidden field: whether the erasure that is under way destroys the data. */
+  private static final String THOROUGH = "thoroughErasure";
+
   private final World world;
   private final Scheduler scheduler;
   private final MaasSettings settings;
@@ -48,9 +54,7 @@ final class MachineLife {
     if (Status.of(machine) != Status.DEPLOYING) {
       return;
     }
-    boolean faulty =
-        Documents.items(machine.shown().path("tag_names"))
-            .anyMatch(tag -> tag.asText().equals(Inventory.FAULTY));
+    boolean faulty = isFaulty(machine);
     if (faulty || machine.hidden().path("incompleteImage").asBoolean()) {
       transaction.put(
           Machines.set(
@@ -59,26 +63,51 @@ final class MachineLife {
               "Installation failed: " + (faulty ? "no disk answers" : "the image is incomplete")));
       return;
     }
-    Resource deployed = transaction.put(Machines.set(machine, Status.DEPLOYED, "Deployed"));
+    Resource deployed =
+        transaction.put(
+            Machines.set(machine, Status.DEPLOYED, "Deployed")
+                .withHidden(hidden -> hidden.put(DISK, machine.secret("userData"))));
     transaction.afterCommit(() -> powerOn(deployed));
   }
 
-  Resource release(Transaction transaction, Resource machine, boolean erase) {
+  private static boolean isFaulty(Resource machine) {
+    return Documents.items(machine.shown().path("tag_names"))
+        .anyMatch(tag -> tag.asText().equals(Inventory.FAULTY));
+  }
+
+  Resource release(Transaction transaction, Resource machine, Form options) {
+    boolean secure = options.flag("secure_erase");
+    boolean quick = options.flag("quick_erase");
+    boolean erase = options.flag("erase") || secure || quick;
     if (Status.of(machine) == Status.BROKEN || (settings.releaseDelay().isZero() && !erase)) {
       return end(transaction, machine, Status.READY, "");
     }
     Resource going =
+        Machines.set(machine, erase ? Status.DISK_ERASING : Status.RELEASING, "Releasing")
+            .with(shown -> shown.put("power_state", "off"));
+    // The drives lack secure erase. Without either option, MAAS passes both to its script. That
+    // script replaces the user data.
+    Resource stored =
         transaction.put(
-            Machines.set(machine, erase ? Status.DISK_ERASING : Status.RELEASING, "Releasing")
-                .with(shown -> shown.put("power_state", "off")));
-    transaction.afterCommit(() -> registry.powerOff(system(going)));
-    later(transaction, settings.releaseDelay(), going, this::released);
-    return going;
+            erase
+                ? going.withHidden(
+                    hidden -> hidden.put(THOROUGH, secure && !quick).remove("userData"))
+                : going.with(shown -> shown.put("osystem", "").put("distro_series", "")));
+    transaction.afterCommit(() -> registry.powerOff(system(stored)));
+    later(transaction, settings.releaseDelay(), stored, this::released);
+    return stored;
   }
 
   private void released(Transaction transaction, Resource machine) {
     Status status = Status.of(machine);
-    if (status == Status.RELEASING || status == Status.DISK_ERASING) {
+    boolean erasing = status == Status.DISK_ERASING;
+    if (erasing && isFaulty(machine)) {
+      transaction.put(
+          Machines.set(
+              machine, Status.FAILED_DISK_ERASING, "Marking node failed - Failed to erase disks."));
+    } else if (erasing && machine.hidden().path(THOROUGH).asBoolean()) {
+      end(transaction, machine.withHidden(hidden -> hidden.remove(DISK)), Status.READY, "");
+    } else if (erasing || status == Status.RELEASING) {
       end(transaction, machine, Status.READY, "");
     }
   }
@@ -180,7 +209,7 @@ final class MachineLife {
             registry.register(machine(machine));
           }
         }
-        case RESCUE_MODE -> registry.register(machine(machine));
+        case RESCUE_MODE, FAILED_DISK_ERASING -> registry.register(machine(machine));
         default -> {
           // nothing runs on it
         }

@@ -146,9 +146,9 @@ final class Machines {
   JsonNode release(Call call) {
     Resource machine = editable(call);
     return switch (Status.of(machine)) {
-      case READY, RELEASING, DISK_ERASING -> show(machine);
-      case RESCUE_MODE -> throw wrongState(machine, "released");
-      default -> show(life.release(call.transaction(), machine, call.form().flag("erase")));
+      case READY, RELEASING -> show(machine);
+      case RESCUE_MODE, DISK_ERASING -> throw wrongState(machine, "released");
+      default -> show(life.release(call.transaction(), machine, call.form()));
     };
   }
 
@@ -254,7 +254,7 @@ final class Machines {
     });
   }
 
-  /** Nothing of a deployment is left. */
+  /** Only the disk and the user data are left of a deployment. */
   static Resource cleared(Resource machine, Status status, String message) {
     return set(machine, status, message)
         .with(shown -> {
@@ -268,7 +268,6 @@ final class Machines {
         .withHidden(hidden -> {
           hidden.remove("agentName");
           hidden.remove(WAS_DEPLOYED);
-          hidden.remove("userData");
           hidden.remove("kubernetesVersion");
         });
   }

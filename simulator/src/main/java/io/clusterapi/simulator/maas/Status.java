@@ -13,6 +13,7 @@ enum Status {
   FAILED_DEPLOYMENT(11, "Failed deployment"),
   RELEASING(12, "Releasing"),
   DISK_ERASING(14, "Disk erasing"),
+  FAILED_DISK_ERASING(15, "Failed disk erasing"),
   RESCUE_MODE(16, "Rescue mode");
 
   private final int code;

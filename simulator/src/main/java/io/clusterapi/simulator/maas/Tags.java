@@ -30,7 +30,7 @@ final class Tags {
         .shown();
   }
 
-  static JsonNode addToMachines(Call call) {
+  static JsonNode updateMachines(Call call) {
     if (!names(call.view()).contains(call.id())) {
       throw MaasError.notFound();
     }
@@ -39,6 +39,15 @@ final class Tags {
       call.transaction()
           .put(machine.with(shown -> shown.withArrayProperty("tag_names").add(call.id())));
     }
-    return object("added", machines.size(), "removed", 0);
+    List<Resource> untagged = Machines.findAll(call.view(), call.form().all("remove"));
+    for (Resource machine : untagged) {
+      call.transaction()
+          .put(
+              machine.with(shown ->
+                  shown
+                      .withArrayProperty("tag_names")
+                      .removeIf(tag -> tag.asText().equals(call.id()))));
+    }
+    return object("added", machines.size(), "removed", untagged.size());
   }
 }

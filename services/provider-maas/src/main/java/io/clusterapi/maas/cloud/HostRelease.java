@@ -13,6 +13,7 @@ import io.clusterapi.provider.part.PartOutcome;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Gives machines back to MAAS, each directly after a read that proves its ownership. */
 final class HostRelease {
@@ -20,17 +21,17 @@ final class HostRelease {
 
   private final MachinesApi machines;
   private final HostOwnership ownership;
-  private final boolean markBroken;
+  private final ReleasePolicy policy;
   private final Absences absences;
 
   /** Owners whose machine is still in use although MAAS does not list it as theirs. */
   private final Absences unlisted;
 
   HostRelease(
-      MachinesApi machines, HostOwnership ownership, boolean markBroken, SteadyClock clock) {
+      MachinesApi machines, HostOwnership ownership, ReleasePolicy policy, SteadyClock clock) {
     this.machines = machines;
     this.ownership = ownership;
-    this.markBroken = markBroken;
+    this.policy = policy;
     this.absences = new Absences(clock);
     this.unlisted = new Absences(clock);
   }
@@ -48,20 +49,34 @@ final class HostRelease {
           }
           absences.found(attempt.owner().mark());
           unlisted.found(attempt.owner().mark());
-          Uni<Void> done = giveBack(attempt, all.getFirst());
+          Uni<PartOutcome> done =
+              giveBack(attempt, all.getFirst()).map(after -> going(id, all.getFirst(), after));
           for (HostView further : all.subList(1, all.size())) {
-            done =
-                done.chain(() -> ownership.prove(attempt, further.id()))
-                    .flatMap(ours ->
-                        ours.isPresent()
-                            ? giveBack(attempt, ours.get())
-                            : Uni.createFrom().voidItem());
+            done = done.call(() -> giveBackIfOurs(attempt, further.id()));
           }
-          return done.replaceWith(PartOutcome.going(id));
+          return done;
         });
   }
 
-  /** The machines that {@link #releaseAll} would release. MAAS may erase their disks. */
+  private Uni<?> giveBackIfOurs(PartTry attempt, String id) {
+    return ownership
+        .prove(attempt, id)
+        .call(
+            ours -> ours.isPresent() ? giveBack(attempt, ours.get()) : Uni.createFrom().voidItem());
+  }
+
+  /** A repeated erasure replaces the failure in MAAS at once, so the outcome keeps it. */
+  private static PartOutcome going(String id, HostView before, HostView after) {
+    return PartOutcome.pending(
+        id,
+        Map.of(
+            PartKinds.ERASING,
+            Boolean.toString(after.erasing()),
+            PartKinds.RELEASE_FAILURE,
+            before.releaseFailed() ? "%s (%s)".formatted(before.state(), before.said()) : ""));
+  }
+
+  /** The machines that {@link #releaseAll} would release. */
   Uni<Collateral> list(PartTry attempt) {
     return machines
         .listAllocated(attempt)
@@ -80,7 +95,7 @@ final class HostRelease {
           if (left.isPresent()) {
             absences.found(attempt.owner().mark());
             return left.get().leaving()
-                ? Uni.createFrom().item(PartOutcome.going(id))
+                ? Uni.createFrom().item(going(id, left.get(), left.get()))
                 : releasedInVain(attempt, left.get());
           }
           // An answer from before the allocation looks the same. Believing it would leak the
@@ -107,7 +122,7 @@ final class HostRelease {
           "Machine %s was released, but MAAS still shows it as %s"
               .formatted(left.id(), left.state()));
     }
-    return giveBack(attempt, left).map(_ -> PartOutcome.going(left.id()));
+    return giveBack(attempt, left).map(after -> going(left.id(), left, after));
   }
 
   private static OperationFailure lookingAgain(String found) {
@@ -115,9 +130,10 @@ final class HostRelease {
         "LookingAgain", found + "; the provider will check again", LOOK_AGAIN);
   }
 
-  private Uni<Void> giveBack(PartTry attempt, HostView found) {
+  /** Returns the machine's state afterwards. */
+  private Uni<HostView> giveBack(PartTry attempt, HostView found) {
     if (found.leaving()) {
-      return Uni.createFrom().voidItem();
+      return Uni.createFrom().item(found);
     }
     if (found.inRescueMode()) {
       throw MaasFailures.exception(Category.IN_USE, "", HostSightings.describeFailure(found));
@@ -127,7 +143,7 @@ final class HostRelease {
       return unmark(attempt, found);
     }
     // MAAS lets only a machine's own user mark it broken.
-    return markBroken && found.state().equals(HostView.FAILED)
+    return policy.markBroken() && found.state().equals(HostView.FAILED)
         ? ownership
             .hasOurUser(attempt.account(), found)
             .flatMap(permitted -> permitted ? markBroken(attempt, found) : release(attempt, found))
@@ -138,7 +154,7 @@ final class HostRelease {
    * Removes the owner data last: once {@code agent_name} is gone, a retry needs them to recognize
    * the machine.
    */
-  private Uni<Void> markBroken(PartTry attempt, HostView host) {
+  private Uni<HostView> markBroken(PartTry attempt, HostView host) {
     String comment =
         "Its deployment for %s/%s failed: %s. Mark it fixed to have it used again"
             .formatted(attempt.owner().namespace(), attempt.owner().name(), host.said());
@@ -152,25 +168,29 @@ final class HostRelease {
         .flatMap(broken -> unmark(attempt, broken));
   }
 
-  private Uni<Void> unmark(PartTry attempt, HostView host) {
+  private Uni<HostView> unmark(PartTry attempt, HostView host) {
     return ownership
         .hasOurUser(attempt.account(), host)
         .flatMap(permitted ->
-            permitted
-                ? machines.unmark(attempt.account(), host).replaceWithVoid()
-                : Uni.createFrom().voidItem());
+            permitted ? machines.unmark(attempt.account(), host) : Uni.createFrom().item(host));
   }
 
-  Uni<Void> release(PartTry attempt, HostView host) {
+  /**
+   * A secure erasure overwrites the whole disk if the drive lacks that feature, while a quick one
+   * leaves the data. All three parameters matter: with {@code erase} alone, MAAS 3.5 and later
+   * passes both options to its script, and older ones default to their own settings.
+   */
+  Uni<HostView> release(PartTry attempt, HostView host) {
     String comment =
         "MaasMachine %s/%s no longer needs it"
             .formatted(attempt.owner().namespace(), attempt.owner().name());
-    return LimitedCalls.unlessGone(
-        machines.operate(
-            attempt.account(),
-            host,
-            "Releasing machine " + host.id(),
-            "release",
-            Form.of("comment", comment)));
+    Form form = Form.of("comment", comment);
+    if (policy.eraseDisks() && host.mayHaveBootstrapData()) {
+      form = form.with("erase", true).with("secure_erase", true).with("quick_erase", false);
+    }
+    return LimitedCalls.absentIfUnknown(
+            machines.operate(
+                attempt.account(), host, "Releasing machine " + host.id(), "release", form))
+        .replaceIfNullWith(host);
   }
 }

@@ -86,10 +86,11 @@ final class HostSightings {
     if (host.inRescueMode()) {
       return "exit rescue mode in MAAS when the work on the machine is finished";
     }
+    if (host.releaseFailed()) {
+      return "look at the machine's log in MAAS, and fix the cause or mark the machine broken."
+          + " While the Machine is being deleted, the provider keeps trying to release it";
+    }
     return switch (host.state()) {
-      case "Failed disk erasing", "Releasing failed" ->
-          "look at the machine's log in MAAS, and fix the cause or mark the machine broken."
-              + " While the Machine is being deleted, the provider keeps trying to release it";
       case "Testing" -> "wait for the hardware tests, or abort them in MAAS";
       default -> "look at the machine's log in MAAS, and delete the Machine to have it replaced";
     };

@@ -22,7 +22,9 @@ record HostView(JsonNode json) {
   static final String DEPLOYED = "Deployed";
   static final String BROKEN = "Broken";
   static final String FAILED = "Failed deployment";
-  private static final Set<String> LEAVING = Set.of("Releasing", "Disk erasing");
+  private static final String ERASING = "Disk erasing";
+  private static final Set<String> LEAVING = Set.of("Releasing", ERASING);
+  private static final Set<String> NOT_RELEASED = Set.of("Failed disk erasing", "Releasing failed");
   private static final Set<String> FREE = Set.of("Ready", BROKEN);
 
   String id() {
@@ -35,6 +37,27 @@ record HostView(JsonNode json) {
 
   boolean leaving() {
     return LEAVING.contains(state());
+  }
+
+  /**
+   * If MAAS itself is set to erase disks too, it calls the erasure Releasing. The machine then
+   * still has its series, which the final release removes.
+   */
+  boolean erasing() {
+    return state().equals(ERASING)
+        || (leaving() && !json.path("distro_series").asText("").isEmpty());
+  }
+
+  boolean releaseFailed() {
+    return NOT_RELEASED.contains(state());
+  }
+
+  /**
+   * A machine becomes Deployed by fetching its user data, and cannot fail its deployment after
+   * that. One that is Deploying may fetch the data at any moment.
+   */
+  boolean mayHaveBootstrapData() {
+    return !state().equals(ALLOCATED) && !state().equals(FAILED);
   }
 
   /**

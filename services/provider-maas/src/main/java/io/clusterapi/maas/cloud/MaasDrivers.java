@@ -10,18 +10,15 @@ import java.util.List;
 public final class MaasDrivers {
   private MaasDrivers() {}
 
-  /**
-   * @param markBroken see {@link MaasSettings#markBroken}
-   */
   public static List<PartDriver> all(
       MaasClient maas,
       BootstrapData bootstrap,
       NodeNaming nodes,
-      boolean markBroken,
+      ReleasePolicy policy,
       SteadyClock clock) {
     return List.of(
         new DnsNameDriver(maas),
-        new MachineDriver(maas, bootstrap, markBroken, clock),
+        new MachineDriver(maas, bootstrap, policy, clock),
         new EventsDriver(maas),
         new NodeDriver(nodes));
   }

@@ -35,13 +35,13 @@ final class MachineDriver extends DescribedDriver {
   private final HostRelease release;
   private final HostSightings sightings;
 
-  MachineDriver(MaasClient maas, BootstrapData bootstrap, boolean markBroken, SteadyClock clock) {
+  MachineDriver(MaasClient maas, BootstrapData bootstrap, ReleasePolicy policy, SteadyClock clock) {
     this.maas = maas;
     this.bootstrap = bootstrap;
     this.machines = new MachinesApi(maas);
     this.ownership = new HostOwnership(maas);
     this.images = new ImageCatalog(maas);
-    this.release = new HostRelease(machines, ownership, markBroken, clock);
+    this.release = new HostRelease(machines, ownership, policy, clock);
     this.sightings = new HostSightings(clock);
   }
 

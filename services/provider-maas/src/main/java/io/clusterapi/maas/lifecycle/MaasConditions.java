@@ -32,6 +32,7 @@ final class MaasConditions {
   static final List<String> OF_MACHINES = List.of(DEPLOYED, BootWatch.CONDITION, DNS_ATTACHED);
 
   static final String DELETING = "Deleting";
+  static final String ERASING = "ErasingDisks";
   static final String DELETION_FAILED = "DeletionFailed";
 
   private final Long generation;

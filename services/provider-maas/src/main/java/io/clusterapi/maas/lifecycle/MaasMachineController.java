@@ -240,19 +240,35 @@ public final class MaasMachineController
   @Override
   protected void reportRemoval(MaasMachine object, PartPlan plan, ClusterSnapshot snapshot) {
     MaasMachineStatus status = status(object);
-    String blockers = plan.blockers();
-    plan.parts()
-        .part(PartKinds.KEY_MACHINE)
-        .filter(part -> part.phase() == PartPhase.TERMINATING)
-        .ifPresent(_ -> status.machineState = "Releasing");
-    status.conditions =
-        new MaasConditions(status.conditions, object, snapshot.now())
-            .isFalse(
-                MaasConditions.DEPLOYED,
-                blockers.isEmpty() ? MaasConditions.DELETING : MaasConditions.DELETION_FAILED,
-                blockers)
-            .summarize(MaasConditions.OF_MACHINES)
-            .list();
+    Optional<PartState> leaving =
+        plan.parts()
+            .part(PartKinds.KEY_MACHINE)
+            .filter(part -> part.phase() == PartPhase.TERMINATING);
+    Optional<PartState> erasing =
+        leaving.filter(part -> Boolean.parseBoolean(part.attribute(PartKinds.ERASING)));
+    leaving.ifPresent(
+        _ -> status.machineState = erasing.isPresent() ? "Disk erasing" : "Releasing");
+    MaasConditions conditions = new MaasConditions(status.conditions, object, snapshot.now());
+    if (!plan.blockers().isEmpty()) {
+      conditions.isFalse(MaasConditions.DEPLOYED, MaasConditions.DELETION_FAILED, plan.blockers());
+    } else if (erasing.isPresent()) {
+      reportErasure(conditions, erasing.get());
+    } else {
+      conditions.isFalse(MaasConditions.DEPLOYED, MaasConditions.DELETING, "");
+    }
+    status.conditions = conditions.summarize(MaasConditions.OF_MACHINES).list();
+  }
+
+  private static void reportErasure(MaasConditions conditions, PartState host) {
+    String earlier = host.attribute(PartKinds.RELEASE_FAILURE);
+    String progress =
+        earlier.isEmpty() ? ", which can take hours" : " again, after the state " + earlier;
+    conditions.isFalse(
+        MaasConditions.DEPLOYED,
+        earlier.isEmpty() ? MaasConditions.ERASING : MaasConditions.DELETION_FAILED,
+        ("MAAS is erasing the disks of machine %s%s. If its log in MAAS shows that the machine is"
+                + " defective, mark it broken to finish the deletion")
+            .formatted(host.id(), progress));
   }
 
   private static MaasMachineStatus status(MaasMachine object) {

@@ -58,7 +58,8 @@ class RecordedAnswersTest {
   private final MaasClient client = maas.newClient();
   private final PretendTime time = new PretendTime();
   private final MachineDriver machines =
-      new MachineDriver(client, null, true, SteadyClock.with(time.clock()));
+      new MachineDriver(
+          client, null, new ReleasePolicy(true, true), SteadyClock.with(time.clock()));
   private List<Exchange> recording;
 
   @BeforeEach
@@ -170,6 +171,27 @@ class RecordedAnswersTest {
 
     assertThat(await(machines.delete(attempt, "a6ywmp"))).isEqualTo(PartOutcome.gone());
     assertThat(maas.writes()).isEmpty();
+  }
+
+  @Test
+  void aMachineWhoseErasureFailedIsErasedAgain() {
+    HostView failed = new HostView(line(274).json().get(0));
+    Exchange erasing =
+        recording.stream()
+            .filter(one -> one.path().equals("machines/ggep8m/?op=release"))
+            .findFirst()
+            .orElseThrow();
+    maas.serve(line(274).at("machines/?agent_name=" + failed.mark()), erasing);
+
+    PartOutcome outcome =
+        await(machines.delete(attempt(failed.mark(), PartRequest.Verb.DELETE, Map.of()), "ggep8m"));
+
+    assertThat(maas.writes())
+        .singleElement()
+        .asString()
+        .endsWith("&erase=true&secure_erase=true&quick_erase=false");
+    assertThat(outcome.attributes()).containsEntry(PartKinds.ERASING, "true");
+    assertThat(outcome.attributes().get(PartKinds.RELEASE_FAILURE)).contains("Failed to erase");
   }
 
   @Test
