@@ -399,6 +399,13 @@ public class AzureFixture implements PoolFixture {
   }
 
   @Override
+  public Map<String, String> unreadableCopies() {
+    return Map.of(
+        "microsoft.compute/virtualmachines customData",
+        "neither Resource Manager nor the metadata service returns it");
+  }
+
+  @Override
   public String hostPart() {
     return PartKeys.KEY_MACHINE;
   }

@@ -249,6 +249,11 @@ final class DockerFixture implements PoolFixture {
   }
 
   @Override
+  public Map<String, String> unreadableCopies() {
+    return Map.of("container /etc/capi/steps", "it is a file on the running node's own disk");
+  }
+
+  @Override
   public String hostPart() {
     return PartKinds.CONTAINER;
   }

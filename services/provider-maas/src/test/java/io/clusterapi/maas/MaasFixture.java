@@ -262,6 +262,13 @@ final class MaasFixture implements ProviderFixture {
     return List.of("maas:AllocateMachine", "maas:ListMachines");
   }
 
+  @Override
+  public Map<String, String> unreadableCopies() {
+    return Map.of(
+        "machine userData", "MAAS serves it only to the machine itself, by the machine's token",
+        "machine disk", "it is the running system's own disk");
+  }
+
   /** The client repeats a PUT or a DELETE three times, so fewer faults never fail a try. */
   @Override
   public int callsWithinTry() {

@@ -127,6 +127,11 @@ public abstract class ProviderContract {
     return oncePerClient(() -> CallCases.everyCallIsLoggedWithoutASecret(fixture));
   }
 
+  @TestFactory
+  List<DynamicTest> noCaKeyIsReadableAfterTheJoinOrLeftAfterTheDeletion() {
+    return oncePerClient(() -> new KeyCases(cases.run(fixture.declared())).noCopyStays());
+  }
+
   /** All fixtures of a provider have the same client. */
   private List<DynamicTest> oncePerClient(Runnable test) {
     return turns == 1 ? withMachines(test) : List.of();

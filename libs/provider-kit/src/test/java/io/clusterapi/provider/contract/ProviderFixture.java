@@ -138,6 +138,14 @@ public interface ProviderFixture extends AutoCloseable {
     return Map.of();
   }
 
+  /**
+   * Where the simulated cloud keeps a running instance's bootstrap data, as {@code TYPE FIELD},
+   * each with the reason why that copy is no metadata that the real cloud shows.
+   */
+  default Map<String, String> unreadableCopies() {
+    return Map.of();
+  }
+
   /** How often a failing call is made within one try, if repeating it is safe. */
   default int callsWithinTry() {
     return 1;
