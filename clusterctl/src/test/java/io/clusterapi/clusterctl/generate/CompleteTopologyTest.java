@@ -99,6 +99,19 @@ class CompleteTopologyTest {
         .isEqualTo(flavor.equals(CompleteFlavor.TOPOLOGY));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"complete", "complete-topology"})
+  void theVSphereAddOnsNeverGetTheAccountOfTheProvider(String flavor) {
+    for (String variable : List.of("VSPHERE_ADDONS_USERNAME", "VSPHERE_ADDONS_PASSWORD")) {
+      assertThatThrownBy(() -> generate("vsphere", flavor, Map.of(variable, "")))
+          .hasMessageContainingAll(variable, "account of their own");
+    }
+    assertThat(generate("vsphere", flavor, Map.of("VSPHERE_PASSWORD", "of-the-provider")))
+        .filteredOn(object -> object.toString().contains("of-the-provider"))
+        .extracting(object -> object.at("/metadata/name").asText())
+        .containsExactly("demo");
+  }
+
   @Test
   void optionalVariablesAreListedAndOffByDefault() {
     assertThat(Template.parse(BuiltInTemplates.read("vsphere", CompleteFlavor.NAME)).variables())

@@ -245,8 +245,8 @@ metadata:
 stringData:
   cloud.yaml: |
     config:
-      username: "${VSPHERE_ADDONS_USERNAME:=${VSPHERE_USERNAME}}"
-      password: "${VSPHERE_ADDONS_PASSWORD:=${VSPHERE_PASSWORD}}"
+      username: "${VSPHERE_ADDONS_USERNAME:?the add-ons need a vCenter account of their own}"
+      password: "${VSPHERE_ADDONS_PASSWORD:?the add-ons need a vCenter account of their own}"
   # This chart puts the texts between double quotes itself, so their escapes must stay.
   storage.yaml: |
     global:
@@ -254,9 +254,9 @@ stringData:
         vcenter:
           "${VSPHERE_SERVER}":
             user: |-
-              ${VSPHERE_ADDONS_USERNAME:=${VSPHERE_USERNAME}}
+              ${VSPHERE_ADDONS_USERNAME}
             password: |-
-              ${VSPHERE_ADDONS_PASSWORD:=${VSPHERE_PASSWORD}}
+              ${VSPHERE_ADDONS_PASSWORD}
 ---
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy

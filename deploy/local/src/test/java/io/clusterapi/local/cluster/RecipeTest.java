@@ -55,7 +55,11 @@ class RecipeTest {
 
     assertThat(azure.findMissingAddonValues(List.of())).hasSameElementsAs(values.keySet());
     assertThat(azure.findMissingAddonValues(List.of(values))).isEmpty();
-    for (String other : List.of("aws", "vsphere", "maas")) {
+    assertThat(
+            new Recipe("vsphere", "default", "demo", Recipe.KUBERNETES, 1, 1)
+                .findMissingAddonValues(List.of()))
+        .containsExactly("VSPHERE_ADDONS_USERNAME", "VSPHERE_ADDONS_PASSWORD");
+    for (String other : List.of("aws", "maas")) {
       assertThat(
               new Recipe(other, "default", "demo", Recipe.KUBERNETES, 1, 1)
                   .findMissingAddonValues(List.of()))

@@ -91,17 +91,19 @@ public final class VSphereDescriptor
 
   @Override
   public Map<String, String> templateDefaults(String kubernetesVersion) {
-    return Map.of(
-        "VSPHERE_SERVER", "vcenter.example.internal",
-        "VSPHERE_USERNAME", "administrator@vsphere.local",
-        "VSPHERE_PASSWORD", "simulated-password",
-        "VSPHERE_DATACENTER", "dc-1",
-        "VSPHERE_DATASTORE", "datastore-1",
-        "VSPHERE_FOLDER", "workload-clusters",
-        "VSPHERE_NETWORK", "VM Network",
-        "VSPHERE_RESOURCE_POOL", "cluster-1/Resources",
-        "VSPHERE_TEMPLATE", "ubuntu-2404-kube-" + kubernetesVersion,
-        "CONTROL_PLANE_ENDPOINT_IP", "127.77.0.10");
+    return Map.ofEntries(
+        Map.entry("VSPHERE_SERVER", "vcenter.example.internal"),
+        Map.entry("VSPHERE_USERNAME", "administrator@vsphere.local"),
+        Map.entry("VSPHERE_PASSWORD", "simulated-password"),
+        Map.entry("VSPHERE_ADDONS_USERNAME", "addons@vsphere.local"),
+        Map.entry("VSPHERE_ADDONS_PASSWORD", "simulated-addons-password"),
+        Map.entry("VSPHERE_DATACENTER", "dc-1"),
+        Map.entry("VSPHERE_DATASTORE", "datastore-1"),
+        Map.entry("VSPHERE_FOLDER", "workload-clusters"),
+        Map.entry("VSPHERE_NETWORK", "VM Network"),
+        Map.entry("VSPHERE_RESOURCE_POOL", "cluster-1/Resources"),
+        Map.entry("VSPHERE_TEMPLATE", "ubuntu-2404-kube-" + kubernetesVersion),
+        Map.entry("CONTROL_PLANE_ENDPOINT_IP", "127.77.0.10"));
   }
 
   @Override
