@@ -46,7 +46,7 @@ spec:
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
       - name: setup
-        image: clusterapi/capi-clusterctl:0.9.0
+        image: registry.invalid/clusterapi/capi-clusterctl:0.9.0
         args: [setup, --service-account=/var/run/secrets/kubernetes.io/serviceaccount]
         resources:
           requests: {cpu: 100m, memory: 128Mi}
@@ -80,7 +80,7 @@ spec:
           securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
           containers:
           - name: setup
-            image: clusterapi/capi-clusterctl:0.9.0
+            image: registry.invalid/clusterapi/capi-clusterctl:0.9.0
             args: [setup, --service-account=/var/run/secrets/kubernetes.io/serviceaccount]
             resources:
               requests: {cpu: 100m, memory: 128Mi}

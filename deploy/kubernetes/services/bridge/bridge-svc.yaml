@@ -28,4 +28,4 @@ spec:
       serviceAccountName: bridge
       containers:
       - name: service
-        image: clusterapi/capi-bridge-svc:0.9.0
+        image: registry.invalid/clusterapi/capi-bridge-svc:0.9.0

@@ -28,4 +28,4 @@ spec:
       serviceAccountName: cluster-svc
       containers:
       - name: service
-        image: clusterapi/capi-cluster-svc:0.9.0
+        image: registry.invalid/clusterapi/capi-cluster-svc:0.9.0

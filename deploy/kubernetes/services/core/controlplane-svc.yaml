@@ -28,7 +28,7 @@ spec:
       serviceAccountName: controlplane-svc
       containers:
       - name: service
-        image: clusterapi/capi-controlplane-svc:0.9.0
+        image: registry.invalid/clusterapi/capi-controlplane-svc:0.9.0
         volumeMounts:
         - {name: host, mountPath: /etc/capi/host, readOnly: true}
         - {name: backup, mountPath: /etc/capi/backup, readOnly: true}

@@ -28,7 +28,7 @@ spec:
       serviceAccountName: gateway
       containers:
       - name: service
-        image: clusterapi/capi-gateway:0.9.0
+        image: registry.invalid/clusterapi/capi-gateway:0.9.0
         volumeMounts:
         - {name: tls, mountPath: /etc/capi/tls, readOnly: true}
       volumes:

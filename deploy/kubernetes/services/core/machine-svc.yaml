@@ -28,4 +28,4 @@ spec:
       serviceAccountName: machine-svc
       containers:
       - name: service
-        image: clusterapi/capi-machine-svc:0.9.0
+        image: registry.invalid/clusterapi/capi-machine-svc:0.9.0

@@ -28,4 +28,4 @@ spec:
       serviceAccountName: provider-aws
       containers:
       - name: service
-        image: clusterapi/capi-provider-aws:0.9.0
+        image: registry.invalid/clusterapi/capi-provider-aws:0.9.0

@@ -28,4 +28,4 @@ spec:
       serviceAccountName: provider-azure
       containers:
       - name: service
-        image: clusterapi/capi-provider-azure:0.9.0
+        image: registry.invalid/clusterapi/capi-provider-azure:0.9.0

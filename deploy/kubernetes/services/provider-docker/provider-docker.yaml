@@ -28,4 +28,4 @@ spec:
       serviceAccountName: provider-docker
       containers:
       - name: service
-        image: clusterapi/capi-provider-docker:0.9.0
+        image: registry.invalid/clusterapi/capi-provider-docker:0.9.0

@@ -28,4 +28,4 @@ spec:
       serviceAccountName: provider-maas
       containers:
       - name: service
-        image: clusterapi/capi-provider-maas:0.9.0
+        image: registry.invalid/clusterapi/capi-provider-maas:0.9.0

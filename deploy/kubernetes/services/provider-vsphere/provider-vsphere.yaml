@@ -28,4 +28,4 @@ spec:
       serviceAccountName: provider-vsphere
       containers:
       - name: service
-        image: clusterapi/capi-provider-vsphere:0.9.0
+        image: registry.invalid/clusterapi/capi-provider-vsphere:0.9.0

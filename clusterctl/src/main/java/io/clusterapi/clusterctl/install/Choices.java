@@ -48,6 +48,10 @@ public record Choices(
   public static final List<String> PROVIDERS = ProviderCatalog.names();
 
   private static final String EVALUATION = "evaluation";
+
+  /** The manifests name our images in this reserved domain, from which nothing can be pulled. */
+  private static final String NO_REGISTRY = "registry.invalid/";
+
   private static final String BROKER = "[\\w.\\[\\]:-]+:\\d{1,5}";
   private static final Pattern KAFKA =
       Pattern.compile("([^:@\\s]+)@(" + BROKER + "(?:," + BROKER + ")*)");
@@ -239,8 +243,9 @@ public record Choices(
   String image(String named) {
     boolean own = isOwn(named);
     String repository = own ? imageRepository : serverImageRepository;
+    String built = own ? named.substring(NO_REGISTRY.length()) : named;
     String tagged =
-        own && !imageTag.isEmpty() ? named.substring(0, named.indexOf(':') + 1) + imageTag : named;
+        own && !imageTag.isEmpty() ? built.substring(0, built.indexOf(':') + 1) + imageTag : built;
     return repository.isEmpty() ? tagged : repository + "/" + tagged;
   }
 
@@ -253,6 +258,6 @@ public record Choices(
   }
 
   private static boolean isOwn(String image) {
-    return image.startsWith("clusterapi/");
+    return image.startsWith(NO_REGISTRY);
   }
 }

@@ -84,8 +84,11 @@ class ClusterctlRenderingTest {
     // Only clusterctl knows that no registry was chosen. An overlay may rename the images.
     expected.values().stream()
         .flatMap(object -> object.findParents("image").stream())
-        .filter(container -> container.path("image").asText().startsWith("clusterapi/"))
-        .forEach(container -> ((ObjectNode) container).put("imagePullPolicy", "Never"));
+        .filter(container -> container.path("image").asText().startsWith("registry.invalid/"))
+        .forEach(container ->
+            ((ObjectNode) container)
+                .put("image", container.path("image").asText().replace("registry.invalid/", ""))
+                .put("imagePullPolicy", "Never"));
     assertThat(actual.keySet()).isEqualTo(expected.keySet());
     expected.forEach(
         (name, object) -> assertThat((Object) actual.get(name)).as(name).isEqualTo(object));

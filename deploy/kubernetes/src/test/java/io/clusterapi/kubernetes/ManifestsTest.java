@@ -102,6 +102,13 @@ class ManifestsTest {
   }
 
   @Test
+  void onlyTheServersImagesCanBePulledAsNamed() {
+    everyContainer((_, _, container) ->
+        assertThat(container.path("image").asText())
+            .matches("(registry\\.invalid/clusterapi/capi-[a-z-]+|apache/kafka|postgres):.*"));
+  }
+
+  @Test
   void theServersImagesHaveTheVersionsOfTheBuild() throws IOException {
     String kafka = "apache/kafka:" + readVersion("kafka");
     String postgres =
