@@ -9,7 +9,7 @@ PostgreSQL:
     default: '`postgres`'
     meaning: Database password, as an alternative to a file. Set it through the environment variable `CAPI_POSTGRES_PASSWORD`.
   capi.postgres.tls.mode:
-    default: '`verify-full` if a CA is set, otherwise `prefer`'
+    default: '`verify-full`; `prefer` for the embedded server, unless a CA is set'
     meaning: '`disable`, `prefer`, `require`, `verify-ca` or `verify-full`, as [PostgreSQL](https://www.postgresql.org/docs/current/libpq-ssl.html) defines them.'
   capi.postgres.tls.ca:
     default: the JDK's trust store

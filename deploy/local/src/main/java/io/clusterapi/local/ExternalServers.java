@@ -3,6 +3,7 @@ package io.clusterapi.local;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.postgres.DatabaseSettings;
 import io.clusterapi.postgres.JdbcConnector;
+import io.clusterapi.postgres.TlsMode;
 import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
@@ -27,6 +28,7 @@ public record ExternalServers(Options options) {
   private static final String USERNAME = "capi.postgres.username";
   private static final String PASSWORD = "capi.postgres.password";
   private static final String PASSWORD_FILE = "capi.postgres.password-file";
+  private static final String TLS_MODE = "capi.postgres.tls.mode";
   private static final Pattern LOOPBACK_DATABASE =
       Pattern.compile("[a-z:]+//(?:[^/]*@)?(?:127\\.0\\.0\\.1|localhost)(?::(\\d+))?/.*");
   private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:}]+)(?::([^}]*))?}");
@@ -35,7 +37,7 @@ public record ExternalServers(Options options) {
   /** The options without the embedded servers that the settings replace. */
   Options withoutReplacedServers() {
     Set<Component> kept = new TreeSet<>(options.components());
-    if (inFile(POSTGRES_URL).filter(url -> !leadsToEmbeddedDatabase(url)).isPresent()) {
+    if (!usesEmbeddedDatabase()) {
       kept.remove(Component.POSTGRES);
     }
     String embedded = "(127\\.0\\.0\\.1|localhost):" + options.ports().get(Component.KAFKA);
@@ -43,6 +45,10 @@ public record ExternalServers(Options options) {
       kept.remove(Component.KAFKA);
     }
     return options.withComponents(kept);
+  }
+
+  private boolean usesEmbeddedDatabase() {
+    return inFile(POSTGRES_URL).map(this::leadsToEmbeddedDatabase).orElse(true);
   }
 
   /** A local address without a login is a pooler in front of the embedded server. */
@@ -81,6 +87,14 @@ public record ExternalServers(Options options) {
       login.put(PASSWORD, ManagementPki.secret(generated));
     }
     return login;
+  }
+
+  /** The embedded server is on loopback and has no TLS. A pooler in front of it may have TLS. */
+  Map<String, String> defaultTlsMode() {
+    boolean chosen =
+        find(TLS_MODE).or(() -> find("capi.postgres.tls.ca")).isPresent()
+            || inFile(POSTGRES_URL).orElse("").matches(".*[?&]ssl(mode|rootcert)=.*");
+    return usesEmbeddedDatabase() && !chosen ? Map.of(TLS_MODE, TlsMode.PREFER.text()) : Map.of();
   }
 
   /** Connects to the external database. */

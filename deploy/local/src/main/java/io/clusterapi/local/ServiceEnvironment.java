@@ -82,6 +82,8 @@ final class ServiceEnvironment {
     keys.putAll(new BrokerAccess(options).serviceSettings());
     keys.putAll(new ServiceNetwork(options).settings(service));
     keys.putAll(options.serviceSettings());
+    // After the user's settings, since a blank value there means the default.
+    keys.putAll(new ExternalServers(options).defaultTlsMode());
     if (service == Component.CLUSTER) {
       keys.putAll(AddonDefaults.of(options, System.getenv()));
     }

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.clusterapi.local.settings.SettingsFile;
 import io.clusterapi.postgres.DatabaseSettings;
+import io.clusterapi.postgres.TlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +37,25 @@ class ExternalServersTest {
 
     assertThat(components.contains(Component.POSTGRES)).isEqualTo(postgres);
     assertThat(components.contains(Component.KAFKA)).isEqualTo(kafka);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "capi.postgres.pool-size=6, PREFER",
+    "capi.postgres.url=postgresql://127.0.0.1:6432/capi, PREFER",
+    "capi.postgres.url=postgresql://127.0.0.1:6432/capi?sslmode=require, REQUIRE",
+    "capi.postgres.tls.mode=disable, DISABLE",
+    "capi.postgres.url=postgresql://localhost:5432/capi, VERIFY_FULL",
+    "capi.postgres.url=postgresql://db/capi, VERIFY_FULL"
+  })
+  void onlyTheEmbeddedDatabaseIsUnverifiedByDefault(String setting, TlsMode mode) {
+    Map<String, String> environment = environment(Component.MACHINE, options(setting));
+
+    DatabaseSettings settings =
+        DatabaseSettings.of(
+            key -> Optional.ofNullable(environment.get(LocalSettings.variable(key))),
+            Duration.ofSeconds(1));
+    assertThat(settings.mode()).isEqualTo(mode);
   }
 
   @Test

@@ -164,7 +164,9 @@ class DatabaseFailoverTest {
                 Options.onFreePorts(Settings.root(), folder.resolve("stack"))
                     .withComponents(Set.of(Component.KAFKA, Component.CONTROL_PLANE))
                     .withServiceSettings(
-                        Map.of("capi.postgres.url", "postgresql://" + database + "/postgres"))));
+                        Map.of(
+                            "capi.postgres.url",
+                            "postgresql://" + database + "/postgres?sslmode=disable"))));
     Standby second = closeLater(Standby.start(local, Component.CONTROL_PLANE));
     ports = List.of(local.port(Component.CONTROL_PLANE), second.port());
     return closeLater(new ConfigMapWriters(local, ports));

@@ -119,7 +119,7 @@ class PatroniTest {
                 .withServiceSettings(
                     Map.of(
                         "capi.postgres.url",
-                        "postgresql://127.0.0.1:%d/capi".formatted(database),
+                        "postgresql://127.0.0.1:%d/capi?sslmode=disable".formatted(database),
                         "capi.postgres.username",
                         PatroniCluster.USER,
                         "capi.postgres.password",

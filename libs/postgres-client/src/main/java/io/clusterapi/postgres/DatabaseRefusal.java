@@ -38,7 +38,8 @@ public final class DatabaseRefusal {
     }
     if (said.contains("certification path") || said.contains("PKIX")) {
       return "the server's certificate is not signed by a trusted CA."
-          + " Set capi.postgres.tls.ca to the PEM file with the CA certificate.";
+          + " Set capi.postgres.tls.ca to the PEM file with the CA certificate. To encrypt without"
+          + " verifying the server, set capi.postgres.tls.mode to require, and set no CA.";
     }
     if (said.contains("could not be verified by hostnameverifier") || said.contains("hostname")) {
       return "the server's certificate does not match the host name."
@@ -46,7 +47,9 @@ public final class DatabaseRefusal {
           + " to verify-ca.";
     }
     if (said.contains("does not support SSL")) {
-      return "the server does not support TLS, which capi.postgres.tls.mode=%s requires."
+      return ("the server does not support TLS, which capi.postgres.tls.mode=%s requires."
+              + " Enable TLS on the server, and set capi.postgres.tls.ca if its CA is private."
+              + " To send the password and the data unencrypted, set capi.postgres.tls.mode to disable.")
           .formatted(settings.mode().text());
     }
     if (said.contains("valid client certificate") || said.contains("fatal alert")) {

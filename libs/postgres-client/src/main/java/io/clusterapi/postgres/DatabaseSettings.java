@@ -82,7 +82,7 @@ public record DatabaseSettings(
             .or(() ->
                 Optional.ofNullable(inUrl)
                     .map(name -> TlsMode.of(name, "sslmode of capi.postgres.url")))
-            .orElse(ca == null ? TlsMode.PREFER : TlsMode.VERIFY_FULL);
+            .orElse(TlsMode.VERIFY_FULL);
     if (mode == TlsMode.DISABLE && (ca != null || certificate != null)) {
       throw new WrongSetting(
           "capi.postgres.tls.mode is disable, which does not use the files of"

@@ -71,6 +71,8 @@ public final class SharedServers {
         kafka(),
         "capi.postgres.url",
         postgresUrl(),
+        "capi.postgres.tls.mode",
+        "disable",
         "capi.postgres.username",
         USERNAME,
         "capi.postgres.password",

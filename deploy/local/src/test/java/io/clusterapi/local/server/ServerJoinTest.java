@@ -50,7 +50,7 @@ class ServerJoinTest {
           new TreeMap<>(
               Map.of(
                   "capi.postgres.url",
-                  postgres.reactiveUrl(),
+                  postgres.reactiveUrl() + "?sslmode=disable",
                   "capi.postgres.password",
                   "capi",
                   "capi.kafka.bootstrap-servers",

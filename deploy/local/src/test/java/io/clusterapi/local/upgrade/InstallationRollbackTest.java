@@ -112,7 +112,7 @@ class InstallationRollbackTest {
       Path password = Files.writeString(directory.resolve("password"), "wrong");
       StateFolder.writePrivately(
           layout.appliedSettings(),
-          "capi.postgres.url=%s\ncapi.postgres.password-file=%s\n"
+          "capi.postgres.url=%s?sslmode=disable\ncapi.postgres.password-file=%s\n"
               .formatted(server.reactiveUrl(), password));
       assertRefused(installation, false, "add --force if you have restored");
       Files.writeString(password, "capi");

@@ -21,6 +21,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -111,18 +112,23 @@ class LocalUpgradeTest {
           """);
       Path password = Files.writeString(project.resolve("password"), "wrong");
       Map<String, String> settings =
-          Map.of(
-              "capi.postgres.url",
-              server.reactiveUrl(),
-              "capi.postgres.password-file",
-              password.toString());
+          new HashMap<>(
+              Map.of(
+                  "capi.postgres.url",
+                  server.reactiveUrl(),
+                  "capi.postgres.password-file",
+                  password.toString()));
+      DataFormat format = new DataFormat(List.of("V1 first", "V2 second"), "b", 2, 1);
       options = Options.of(project, LocalSettings.of(project, settings, Map.of()));
-      LocalUpgrade upgrade =
-          new LocalUpgrade(
-              options,
-              "2.0.0",
-              new DataFormat(List.of("V1 first", "V2 second"), "b", 2, 1),
-              said::add);
+      LocalUpgrade unverified = new LocalUpgrade(options, "2.0.0", format, said::add);
+      assertThatThrownBy(unverified::plan).hasMessageContaining("capi.postgres.tls.mode");
+      assertThatThrownBy(() -> unverified.apply(() -> {}))
+          .hasMessageContaining("capi.postgres.tls.mode");
+      assertThat(said).as("steps").isEmpty();
+
+      settings.put("capi.postgres.tls.mode", "disable");
+      options = Options.of(project, LocalSettings.of(project, settings, Map.of()));
+      LocalUpgrade upgrade = new LocalUpgrade(options, "2.0.0", format, said::add);
       assertThatThrownBy(upgrade::plan).hasMessageContaining("capi.postgres.password-file");
       Files.writeString(password, "capi");
 

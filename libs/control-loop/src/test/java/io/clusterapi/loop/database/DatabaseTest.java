@@ -148,6 +148,20 @@ class DatabaseTest {
   }
 
   @Test
+  void byDefaultOnlyAVerifiedServerGetsThePassword() {
+    Map<String, String> unverified = new HashMap<>(Map.of("tls.mode", "", "tls.ca", ""));
+    refused(unverified, "Set capi.postgres.tls.ca");
+    refused(unverified, "set capi.postgres.tls.mode to require");
+
+    unverified.put("url", EmbeddedServers.addresses().reactiveUrl());
+    refused(unverified, "set capi.postgres.tls.mode to disable");
+
+    assertThatCode(() -> database(Map.of("tls.mode", "")).check()).doesNotThrowAnyException();
+    assertThatCode(() -> database(Map.of("tls.mode", "require", "tls.ca", "")).check())
+        .doesNotThrowAnyException();
+  }
+
+  @Test
   void aProgramRunsOnNewerTablesUntilAMigrationRulesItOut() throws Exception {
     Database database = database(Map.of("schema", "newer"));
     new Migration(database).run();

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A real database that is not there yet, falls silent, or takes no writes. */
 @ExtendWith(EmbeddedServers.class)
 class OutageTest {
+  private static final String PREFER = "?sslmode=prefer";
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(2);
 
   private final Vertx vertx = Vertx.vertx();
@@ -60,7 +61,7 @@ class OutageTest {
   @Test
   void aStartWaitsUntilTheServerIsThere() throws Exception {
     int port = Ports.free();
-    Database database = database(port, "");
+    Database database = database(port, PREFER);
     assertThatThrownBy(database::check)
         .isInstanceOf(Database.Away.class)
         .hasMessageContaining("does not answer");
@@ -83,7 +84,7 @@ class OutageTest {
   @Test
   void aCallToASilentServerFailsAndTheNextOneGetsANewConnection() throws Exception {
     callTimeout = SHORT_TIMEOUT;
-    Pool pool = pool("");
+    Pool pool = pool(PREFER);
     String slow = "select pg_sleep(0.2)";
     await()
         .pollInSameThread()
@@ -107,7 +108,7 @@ class OutageTest {
     wire.fallSilent();
 
     List<Future<?>> calls =
-        List.of(call(pool("?sslmode=disable"), "select 1"), call(pool(""), "select 1"));
+        List.of(call(pool("?sslmode=disable"), "select 1"), call(pool(PREFER), "select 1"));
 
     assertThatThrownBy(database(wire.port(), "?sslmode=disable")::check)
         .isInstanceOf(Database.Away.class);
@@ -115,9 +116,14 @@ class OutageTest {
   }
 
   @Test
+  void byDefaultThePoolDoesNotLogInWithoutTls() {
+    assertThatThrownBy(() -> get(call(pool(""), "select 1"))).hasStackTraceContaining("SSL");
+  }
+
+  @Test
   void aConnectionAtRestOutlivesTheDeadline() throws Exception {
     callTimeout = SHORT_TIMEOUT;
-    Pool pool = pool("");
+    Pool pool = pool(PREFER);
     await().pollInSameThread().ignoreExceptions().until(() -> get(call(pool, "select 1")) != null);
     assertThatThrownBy(() -> get(call(pool, "select wrong"))).hasMessageContaining("42703");
 
@@ -126,7 +132,7 @@ class OutageTest {
 
   @Test
   void aServerThatTakesNoWritesIsNotUsed() {
-    String readOnly = "?transaction_read_only=on";
+    String readOnly = PREFER + "&transaction_read_only=on";
 
     assertThatThrownBy(database(wire.port(), readOnly)::check)
         .isInstanceOf(Database.Away.class)
@@ -136,7 +142,7 @@ class OutageTest {
 
   @Test
   void aConnectionThatBecomesReadOnlyIsClosed() throws Exception {
-    Pool pool = pool("");
+    Pool pool = pool(PREFER);
     await()
         .pollInSameThread()
         .ignoreExceptions()
@@ -152,7 +158,7 @@ class OutageTest {
     List<Throwable> uncaught = new CopyOnWriteArrayList<>();
     vertx.exceptionHandler(uncaught::add);
     poolOptions.setConnectionTimeout((int) SHORT_TIMEOUT.toSeconds());
-    Pool pool = pool("");
+    Pool pool = pool(PREFER);
     wire.close();
 
     assertFailsByOutage(call(pool, "select 1"));

@@ -112,7 +112,7 @@ class PoolerTest {
     Map<String, String> settings =
         Map.of(
             "capi.postgres.url",
-            "postgresql://127.0.0.1:" + port + "/capi",
+            "postgresql://127.0.0.1:" + port + "/capi?sslmode=prefer",
             "capi.postgres.username",
             "capi",
             "capi.postgres.password",

@@ -53,11 +53,16 @@ class LeadershipTest {
   void open(EmbeddedServers.Addresses addresses) throws SQLException {
     Map<String, String> settings =
         Map.of(
-            "capi.postgres.url", addresses.reactiveUrl(),
-            "capi.postgres.username", addresses.username(),
-            "capi.postgres.password", addresses.password(),
-            "capi.postgres.schema", schema,
-            "capi.installation.server-address", schema);
+            "capi.postgres.url",
+            addresses.reactiveUrl() + "?sslmode=disable",
+            "capi.postgres.username",
+            addresses.username(),
+            "capi.postgres.password",
+            addresses.password(),
+            "capi.postgres.schema",
+            schema,
+            "capi.installation.server-address",
+            schema);
     database = new Database(key -> Optional.ofNullable(settings.get(key)));
     new Migration(database).run();
     pool =

@@ -43,7 +43,7 @@ class OverloadTest {
         EmbeddedPostgres.start(PostgresSettings.in(folder).with(next -> next.durable(false)));
     Map<String, String> settings =
         Map.of(
-            "capi.postgres.url", postgres.reactiveUrl(),
+            "capi.postgres.url", postgres.reactiveUrl() + "?sslmode=disable",
             "capi.postgres.username", "capi",
             "capi.postgres.password", "capi",
             "capi.postgres.schema", "overload");

@@ -61,10 +61,14 @@ class PartitionFenceTest {
   void open(EmbeddedServers.Addresses addresses) {
     Map<String, String> settings =
         Map.of(
-            "capi.postgres.url", addresses.reactiveUrl(),
-            "capi.postgres.username", addresses.username(),
-            "capi.postgres.password", addresses.password(),
-            "capi.postgres.schema", schema);
+            "capi.postgres.url",
+            addresses.reactiveUrl() + "?sslmode=disable",
+            "capi.postgres.username",
+            addresses.username(),
+            "capi.postgres.password",
+            addresses.password(),
+            "capi.postgres.schema",
+            schema);
     database = new Database(key -> Optional.ofNullable(settings.get(key)));
     new Migration(database).run();
     pool =

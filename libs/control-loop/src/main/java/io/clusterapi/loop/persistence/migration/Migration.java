@@ -39,6 +39,8 @@ public class Migration {
                 Map.of(
                         "capi.postgres.url",
                         url,
+                        "capi.postgres.tls.mode",
+                        "disable",
                         "capi.postgres.username",
                         username,
                         "capi.postgres.password",
