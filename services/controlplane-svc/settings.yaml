@@ -1,5 +1,6 @@
 # The meaning of this module's settings, for docs/reference/settings.md: see CONTRIBUTING.md.
 controlplane-svc:
+  capi.access.max-lifetime: Maximum lifetime of a [personal certificate](../guide/keys.md#personal-access), from `1M` to `12H`. A request for a longer one is rejected.
   capi.quota.unsigned-grants-per-user: Maximum number of pending or rejected AccessGrants per user and namespace.
   capi.restore.url: '`http://HOST:PORT` at which the new control plane node downloads a snapshot from controlplane-svc during a [restore](../guide/restore.md). It applies to SnapshotStores that save to a directory. `./capi` sets it for simulated clouds.'
   capi.restore.listen:

@@ -53,7 +53,7 @@ spec:
                   minLength: 1
                   type: string
                 expirationSeconds:
-                  description: "Lifetime of the certificate in seconds, from the grant's creation. Default 3600."
+                  description: "Lifetime of the certificate in seconds, from the grant's creation. The setting capi.access.max-lifetime limits it. Default: that limit, up to 3600."
                   format: int32
                   maximum: 43200.0
                   minimum: 60.0

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * back. Then a restore meets the retired authority.
  */
 @Tag("ci")
-@Simulated
+@Simulated(settings = "capi.access.max-lifetime=12H")
 class RotateClusterTest {
   private final Stack stack;
   private final TestCluster cluster;

@@ -29,7 +29,7 @@ function awaitGrant({ namespace, name, uid }) {
   }).finally(() => stop.abort());
 }
 
-/** The text of a kubeconfig that is valid for an hour. */
+/** The text of a kubeconfig with the management plane's default lifetime. */
 export async function personalKubeconfig({ namespace, name }, role) {
   const keys = await crypto.subtle.generateKey({ name: "ECDSA", namedCurve: "P-256" }, true, ["sign"]);
   const kind = accessGrantKind();

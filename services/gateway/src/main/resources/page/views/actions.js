@@ -68,8 +68,8 @@ export class Actions {
       target.value = "";
       this.#report(personalKubeconfig(cluster.metadata, role).then((text) => save(`${name}-${role}`, text)));
     };
-    return roles.length === 0 ? nothing : html`<select aria-label="Personal kubeconfig for one hour" @change=${choose}>
-      <option value="" selected hidden>Access for 1 h</option>${roles.map((role) => html`<option value=${role}>as ${role}</option>`)}</select>
+    return roles.length === 0 ? nothing : html`<select aria-label="Short-lived personal kubeconfig" @change=${choose}>
+      <option value="" selected hidden>Temporary access</option>${roles.map((role) => html`<option value=${role}>as ${role}</option>`)}</select>
       ${accessCommands(cluster.metadata, roles)}`;
   }
 

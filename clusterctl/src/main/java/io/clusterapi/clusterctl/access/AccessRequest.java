@@ -15,13 +15,19 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Asks the management API for a credential. Only the public key leaves this machine. */
-public record AccessRequest(String namespace, String cluster, String role, Duration life) {
+/**
+ * Asks the management API for a credential. Only the public key leaves this machine.
+ *
+ * @param life empty for the management plane's default
+ */
+public record AccessRequest(
+    String namespace, String cluster, String role, Optional<Duration> life) {
   private static final String KIND = "AccessGrant";
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -31,15 +37,13 @@ public record AccessRequest(String namespace, String cluster, String role, Durat
   public Access send(ApiClient api) {
     KeyPair keys = generateKeys();
     String name = cluster + "-" + UUID.randomUUID().toString().substring(0, 8);
-    new OperationClient(api, namespace, cluster)
-        .create(
-            KIND,
-            name,
-            Mapper.json()
-                .createObjectNode()
-                .put("role", role)
-                .put("expirationSeconds", life.toSeconds())
-                .put("publicKey", Pem.encode(keys.getPublic())));
+    ObjectNode spec =
+        Mapper.json()
+            .createObjectNode()
+            .put("role", role)
+            .put("publicKey", Pem.encode(keys.getPublic()));
+    life.ifPresent(asked -> spec.put("expirationSeconds", asked.toSeconds()));
+    new OperationClient(api, namespace, cluster).create(KIND, name, spec);
     return new Access(awaitGrant(api, name).path("status"), Pem.encode(keys.getPrivate()));
   }
 

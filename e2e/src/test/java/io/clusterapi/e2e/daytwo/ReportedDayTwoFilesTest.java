@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * capi.e2e.day-two}. A store in a folder stands in for the headers' S3 server.
  */
 @Tag("ci")
-@Simulated
+@Simulated(settings = "capi.access.max-lifetime=12H")
 class ReportedDayTwoFilesTest {
   private static final Path INPUTS = Settings.reportedInputs("day-two");
   private static final String VSPHERE = "infrastructure.cluster.x-k8s.io/v1beta2";

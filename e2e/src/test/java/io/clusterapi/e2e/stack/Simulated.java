@@ -15,4 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(SimulationExtension.class)
 @Tag("simulated")
-public @interface Simulated {}
+public @interface Simulated {
+  /** Settings of the services, each as KEY=VALUE. */
+  String[] settings() default {};
+}

@@ -1,7 +1,12 @@
 package io.clusterapi.e2e.stack;
 
+import io.clusterapi.local.Component;
+import io.clusterapi.local.Options;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -17,15 +22,23 @@ final class SimulationExtension implements ParameterResolver, InvocationIntercep
   /** The simulation of one class. JUnit closes it after the class. */
   private static final class ClassRun implements AutoCloseable {
     private final SimulatedRun run;
+    private final Class<?> test;
     private Stack stack;
 
     ClassRun(Class<?> test) {
+      this.test = test;
       run = new SimulatedRun(test.getSimpleName(), Settings.seed());
     }
 
     Stack stack() throws Throwable {
       if (stack == null) {
-        stack = run.inside(() -> Stack.start(run.folder()));
+        stack =
+            run.inside(() ->
+                Stack.start(
+                    run.folder(),
+                    Component.infrastructures(),
+                    Map.of(),
+                    options -> withSettings(options, test)));
       }
       return stack;
     }
@@ -127,5 +140,14 @@ final class SimulationExtension implements ParameterResolver, InvocationIntercep
       Invocation<Void> call, ReflectiveInvocationContext<Method> target, ExtensionContext context)
       throws Throwable {
     inside(call, context);
+  }
+
+  private static Options withSettings(Options options, Class<?> test) {
+    Map<String, String> settings = new HashMap<>(options.serviceSettings());
+    Stream.ofNullable(test.getAnnotation(Simulated.class))
+        .flatMap(simulated -> Stream.of(simulated.settings()))
+        .map(setting -> setting.split("=", 2))
+        .forEach(pair -> settings.put(pair[0], pair[1]));
+    return options.withServiceSettings(settings);
   }
 }

@@ -18,8 +18,10 @@ import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,8 +44,9 @@ final class AccessOptions {
   @Option(
       names = "--duration",
       paramLabel = "TIME",
-      defaultValue = "1h",
-      description = "Lifetime of each credential, from 1m to 12h. Default: 1h.")
+      description =
+          "Lifetime of each credential, from 1m to the management plane's limit, which is 15m unless an administrator changes it."
+              + " Default: that limit, up to 1h.")
   private String duration;
 
   /** The cached credential while it lasts and the cluster takes it; else a new one. */
@@ -138,28 +141,30 @@ final class AccessOptions {
 
   /** The context is named, since the printed kubeconfig may be merged into the management's. */
   private List<String> pluginCommand(String program, Terminal terminal) {
-    return List.of(
-        program,
-        "credential",
-        cluster,
-        "--namespace=" + request(terminal).namespace(),
-        "--role=" + role,
-        "--duration=" + duration,
-        "--kubeconfig-context=" + management.read(terminal).context());
+    return Stream.of(
+            program,
+            "credential",
+            cluster,
+            "--namespace=" + request(terminal).namespace(),
+            "--role=" + role,
+            duration == null ? null : "--duration=" + duration,
+            "--kubeconfig-context=" + management.read(terminal).context())
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private AccessRequest request(Terminal terminal) {
-    long seconds =
-        Durations.parse(duration)
+    Optional<Duration> life = Optional.ofNullable(duration).map(AccessOptions::parseDuration);
+    return new AccessRequest(management.namespace(management.read(terminal)), cluster, role, life);
+  }
+
+  private static Duration parseDuration(String text) {
+    return Duration.ofSeconds(
+        Durations.parse(text)
             .orElseThrow(() ->
                 new Failure(
-                    "--duration is " + duration + ", which is not a valid duration.",
-                    "Specify a duration such as 30m or 8h."));
-    return new AccessRequest(
-        management.namespace(management.read(terminal)),
-        cluster,
-        role,
-        Duration.ofSeconds(seconds));
+                    "--duration is " + text + ", which is not a valid duration.",
+                    "Specify a duration such as 10m.")));
   }
 
   private AccessCache cache(Terminal terminal) {

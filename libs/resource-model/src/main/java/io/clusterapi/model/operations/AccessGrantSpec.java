@@ -10,6 +10,8 @@ import io.fabric8.generator.annotation.Size;
 /** Who gets which role in which Cluster. It cannot be changed. */
 public class AccessGrantSpec {
   public static final int DEFAULT_SECONDS = 3600;
+  public static final int MIN_SECONDS = 60;
+  public static final int MAX_SECONDS = 43200;
 
   @JsonPropertyDescription("Name of the Cluster, in this namespace.")
   @Required
@@ -37,8 +39,9 @@ public class AccessGrantSpec {
   public String publicKey;
 
   @JsonPropertyDescription(
-      "Lifetime of the certificate in seconds, from the grant's creation. Default 3600.")
-  @Min(60)
-  @Max(43200)
+      "Lifetime of the certificate in seconds, from the grant's creation."
+          + " The setting capi.access.max-lifetime limits it. Default: that limit, up to 3600.")
+  @Min(MIN_SECONDS)
+  @Max(MAX_SECONDS)
   public Integer expirationSeconds;
 }

@@ -39,6 +39,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,15 +51,21 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @ApplicationScoped
 public class ControlPlaneService implements ServiceDefinition {
   private final boolean servesFolders;
+  private final AccessGrantController accessGrants;
 
   /** A service whose folder stores the nodes can reach. */
   public ControlPlaneService() {
     this.servesFolders = true;
+    this.accessGrants = new AccessGrantController(Duration.ofMinutes(15));
   }
 
   @Inject
-  public ControlPlaneService(@ConfigProperty(name = "capi.restore.url") Optional<URI> restoreUrl) {
+  public ControlPlaneService(
+      @ConfigProperty(name = "capi.restore.url") Optional<URI> restoreUrl,
+      @ConfigProperty(name = "capi.access.max-lifetime", defaultValue = "15M")
+          Duration accessLimit) {
     this.servesFolders = restoreUrl.isPresent();
+    this.accessGrants = new AccessGrantController(accessLimit);
   }
 
   @Override
@@ -86,7 +93,7 @@ public class ControlPlaneService implements ServiceDefinition {
         new EtcdSnapshotController(),
         new EtcdRestoreController(),
         new CredentialRotationController(),
-        new AccessGrantController());
+        accessGrants);
   }
 
   @Override

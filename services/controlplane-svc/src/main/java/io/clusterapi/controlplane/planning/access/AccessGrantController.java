@@ -22,16 +22,19 @@ import io.clusterapi.model.order.Order;
 import io.clusterapi.model.order.Orders;
 import io.clusterapi.planning.Note;
 import io.clusterapi.planning.Reason;
+import io.clusterapi.schemas.WrongSetting;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Has a grant's certificate signed, and deletes the grant when that ends (ADR 0064). */
 public final class AccessGrantController implements Controller<AccessGrant> {
   public static final String SIGN = "sign-access-certificate";
+
+  /** The administrator's limit for the lifetime of a certificate. */
+  private static final String LIMIT_SETTING = "capi.access.max-lifetime";
 
   /** Grants are part of their cluster's snapshot, so one user must not fill it. */
   private static final int MOST_FOR_A_USER = 20;
@@ -43,6 +46,21 @@ public final class AccessGrantController implements Controller<AccessGrant> {
     SigningCertificate,
     AccessGranted,
     AccessEnded
+  }
+
+  private final Duration limit;
+
+  /**
+   * @throws WrongSetting for a limit that the API's own bounds contradict
+   */
+  public AccessGrantController(Duration limit) {
+    if (limit.toSeconds() < AccessGrantSpec.MIN_SECONDS
+        || limit.toSeconds() > AccessGrantSpec.MAX_SECONDS) {
+      throw new WrongSetting(
+          "%s is %d seconds; it must be between 1M and 12H, such as 15M."
+              .formatted(LIMIT_SETTING, limit.toSeconds()));
+    }
+    this.limit = limit;
   }
 
   @Override
@@ -66,12 +84,13 @@ public final class AccessGrantController implements Controller<AccessGrant> {
     }
     PlanningScope<AccessGrant, Void> scope = new PlanningScope<>(grant, snapshot, Void.class, null);
     Instant created = Instant.parse(grant.getMetadata().getCreationTimestamp());
-    Instant end =
-        created.plusSeconds(
-            Objects.requireNonNullElse(
-                grant.getSpec().expirationSeconds, AccessGrantSpec.DEFAULT_SECONDS));
+    Instant end = created.plusSeconds(lifetimeSeconds(grant));
     if (!isSigned(grant) && !isRefused(grant) && scope.now().isBefore(end)) {
       decide(end, scope).writeTo(grant.getStatus(), grant, scope.now());
+    }
+    // A certificate keeps its end when the limit changes.
+    if (isSigned(grant) && grant.getStatus().expiresAt != null) {
+      end = Instant.parse(grant.getStatus().expiresAt);
     }
     // Release 0.4 stored the creator's finalizers.
     List.copyOf(grant.getFinalizers()).forEach(grant::removeFinalizer);
@@ -91,6 +110,11 @@ public final class AccessGrantController implements Controller<AccessGrant> {
     return scope.build();
   }
 
+  private long lifetimeSeconds(AccessGrant grant) {
+    Integer asked = grant.getSpec().expirationSeconds;
+    return asked == null ? Math.min(AccessGrantSpec.DEFAULT_SECONDS, limit.toSeconds()) : asked;
+  }
+
   private static boolean isSigned(AccessGrant grant) {
     return grant.getStatus() != null && grant.getStatus().certificate != null;
   }
@@ -103,7 +127,7 @@ public final class AccessGrantController implements Controller<AccessGrant> {
    * A grant needs no stored UID, and does not wait for its Cluster: it is refused as soon as that
    * Cluster is missing, and its client asks again.
    */
-  private static Progress decide(Instant end, PlanningScope<AccessGrant, Void> scope) {
+  private Progress decide(Instant end, PlanningScope<AccessGrant, Void> scope) {
     AccessGrant grant = scope.object();
     Order order = new Order(grant, grant.getSpec().clusterName, null);
     // A user may need access to find out why a deletion hangs.
@@ -121,7 +145,7 @@ public final class AccessGrantController implements Controller<AccessGrant> {
     return objection.get();
   }
 
-  private static Optional<Progress> findRefusal(AccessGrant grant, ClusterSnapshot snapshot) {
+  private Optional<Progress> findRefusal(AccessGrant grant, ClusterSnapshot snapshot) {
     String name = grant.getSpec().clusterName;
     Reference controlPlane = snapshot.view(ClusterDesired.class).orElseThrow().getControlPlaneRef();
     if (controlPlane != null && !controlPlane.getKind().equals("KubeadmControlPlane")) {
@@ -130,6 +154,14 @@ public final class AccessGrantController implements Controller<AccessGrant> {
           ("spec.clusterName: the %s of Cluster %s does not expose its CA key, so no certificate"
                   + " can be issued; sign in with the authentication of that control plane's provider instead")
               .formatted(controlPlane.getKind(), name));
+    }
+    if (lifetimeSeconds(grant) > limit.toSeconds()) {
+      return refuse(
+          "LifetimeTooLong",
+          ("spec.expirationSeconds: %d exceeds the limit of %d seconds in the setting %s; omit the"
+                  + " field, run clusterctl get access again without --duration, or ask an"
+                  + " administrator to raise the limit")
+              .formatted(lifetimeSeconds(grant), limit.toSeconds(), LIMIT_SETTING));
     }
     if (!KnownCluster.of(snapshot).orElseThrow().initialized()) {
       return refuse(
@@ -172,9 +204,10 @@ public final class AccessGrantController implements Controller<AccessGrant> {
               Note.of(
                   Act.SigningCertificate, "User %s asks for the role %s", spec.user, spec.role));
       case SUCCEEDED -> {
+        OperationState signed = signing.state().orElseThrow();
         return hand(
-            Requests.parse(signing.state().flatMap(OperationState::result).orElseThrow()),
-            end,
+            Requests.parse(signed.result().orElseThrow()),
+            Instant.parse(Requests.parse(signed.intent().request()).path("end").asText()),
             scope);
       }
       case UNDER_WAY, FAILED -> {

@@ -35,7 +35,7 @@ class AccessGrantTest {
   @Test
   void aGrantIsSignedOnceAndGoesWithItsCertificate() {
     initialize();
-    Instant end = table.now.plusSeconds(3600);
+    Instant end = table.now.plusSeconds(900);
     create("g", "kim");
     cluster.play();
 
@@ -46,6 +46,37 @@ class AccessGrantTest {
                 + ", through the certificate with serial number 2a");
     assertThat(cluster.done).containsOnlyOnce(AccessGrantController.SIGN);
 
+    table.now = end;
+    table.settle();
+    assertThat(table.all(AccessGrant.class)).isEmpty();
+  }
+
+  @Test
+  void aLifetimeAboveTheLimitIsRejectedAndNotCut() {
+    initialize();
+    create("at", "kim", 900);
+    create("above", "kim", 901);
+    cluster.play();
+
+    assertThat(progress("at").isReady()).isTrue();
+    assertThat(progress("above").reason()).isEqualTo("LifetimeTooLong");
+    assertThat(progress("above").message()).contains("capi.access.max-lifetime", "900 seconds");
+    assertThat(cluster.done).containsOnlyOnce(AccessGrantController.SIGN);
+  }
+
+  @Test
+  void aGrantFromBeforeTheLimitStaysUntilItsCertificateEnds() {
+    initialize();
+    create("g", "kim");
+    cluster.play();
+    Instant end = table.now.plusSeconds(3600);
+    AccessGrant old = Mapper.copy(table.all(AccessGrant.class).getFirst(), AccessGrant.class);
+    old.getStatus().expiresAt = end.toString();
+    table.update(old);
+
+    table.now = end.minusSeconds(1);
+    table.settle();
+    assertThat(progress("g").isReady()).isTrue();
     table.now = end;
     table.settle();
     assertThat(table.all(AccessGrant.class)).isEmpty();
@@ -110,6 +141,10 @@ class AccessGrantTest {
   }
 
   private void create(String name, String user) {
+    create(name, user, null);
+  }
+
+  private void create(String name, String user, Integer seconds) {
     AccessGrant grant = new AccessGrant();
     grant.setMetadata(
         new ObjectMetaBuilder()
@@ -121,6 +156,7 @@ class AccessGrantTest {
     grant.getSpec().clusterName = "c1";
     grant.getSpec().user = user;
     grant.getSpec().role = "view";
+    grant.getSpec().expirationSeconds = seconds;
     table.create(grant);
   }
 

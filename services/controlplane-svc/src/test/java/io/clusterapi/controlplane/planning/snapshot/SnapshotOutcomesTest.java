@@ -39,7 +39,9 @@ class SnapshotOutcomesTest {
 
   @Test
   void aFolderThatNoNodeCanReachSaysSo() {
-    TestCluster shared = new TestCluster(new ControlPlaneService(Optional.empty()), "default", "");
+    TestCluster shared =
+        new TestCluster(
+            new ControlPlaneService(Optional.empty(), Duration.ofMinutes(15)), "default", "");
     shared.put(object(SnapshotStore.class, STORE));
     shared.reconcile();
 
