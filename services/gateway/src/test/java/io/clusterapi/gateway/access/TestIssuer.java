@@ -54,6 +54,13 @@ public final class TestIssuer implements AutoCloseable {
   /** What a test can change. */
   public static final class Behavior {
     public volatile boolean givesRefreshTokens;
+
+    /** Like Dex and Okta, it then gives refresh tokens only for the scope offline_access. */
+    public volatile boolean needsOfflineAccess;
+
+    /** The scopes of the last refresh; null if it named none. */
+    public volatile String refreshedScopes;
+
     public volatile boolean renewsIdTokens = true;
     public volatile boolean deviceApproved;
     public volatile Consumer<JwtClaims> claims = _ -> {};
@@ -132,7 +139,8 @@ public final class TestIssuer implements AutoCloseable {
     String client = basic == null ? CLI_CLIENT : "capi";
     switch (form.get("grant_type")) {
       case "authorization_code" -> redeem(exchange, client, form, codes.remove(form.get("code")));
-      case "refresh_token" -> refresh(exchange, client, form.get("refresh_token"));
+      case "refresh_token" ->
+          refresh(exchange, client, form.get("refresh_token"), form.get("scope"));
       default -> {
         if (behavior.deviceApproved) {
           redeem(exchange, client, form, devices.remove(form.get("device_code")));
@@ -157,29 +165,36 @@ public final class TestIssuer implements AutoCloseable {
         || !challenge.equals(request.get("code_challenge"))) {
       refuse(exchange, "invalid_grant");
     } else {
-      issue(exchange, client, request.get("nonce"), true);
+      issue(exchange, client, request.get("nonce"), request.get("scope"), true);
     }
   }
 
-  private void refresh(HttpExchange exchange, String client, String token) throws IOException {
+  private void refresh(HttpExchange exchange, String client, String token, String scopes)
+      throws IOException {
+    behavior.refreshedScopes = scopes;
     refreshes.incrementAndGet();
     behavior.beforeRefresh.run();
     if (behavior.refreshStatus != 200) {
       answer(
           exchange, behavior.refreshStatus, "{\"error\":\"%s\"}".formatted(behavior.refreshError));
     } else if (refreshTokens.remove(token, client)) {
-      issue(exchange, client, null, behavior.renewsIdTokens);
+      issue(exchange, client, null, scopes, behavior.renewsIdTokens);
     } else {
       reusedRefreshTokens.incrementAndGet();
       refuse(exchange, "invalid_grant");
     }
   }
 
-  private void issue(HttpExchange exchange, String client, String nonce, boolean withIdToken)
+  private void issue(
+      HttpExchange exchange, String client, String nonce, String scopes, boolean withIdToken)
       throws IOException {
     ObjectNode tokens =
         Mapper.json().createObjectNode().put("access_token", "unused").put("token_type", "Bearer");
-    if (behavior.givesRefreshTokens) {
+    if (scopes != null) {
+      tokens.put("scope", scopes);
+    }
+    if (behavior.givesRefreshTokens
+        && (!behavior.needsOfflineAccess || String.valueOf(scopes).contains("offline_access"))) {
       String token = REFRESH_PREFIX + UUID.randomUUID();
       refreshTokens.put(token, client);
       tokens.put("refresh_token", token);

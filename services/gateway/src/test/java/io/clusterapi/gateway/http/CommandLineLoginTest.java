@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 
 /** The gateway's side of {@code clusterctl login}, and the administration of sessions. */
 class CommandLineLoginTest extends TwoGateways {
+  /** The replacement that keeps the issuer's code. */
+  private static final String CODE = "$0";
+
   CommandLineLoginTest() {
     super(Optional.of(TestIssuer.CLI_CLIENT));
   }
@@ -53,15 +56,66 @@ class CommandLineLoginTest extends TwoGateways {
   void aLoginWhoseGroupsCannotBeRenewedLastsAsLongAsAWebSession() {
     issuer.behavior.renewsIdTokens = false;
     String withoutIdTokens = logIn();
-    issuer.behavior.givesRefreshTokens = false;
-    String withoutRefreshToken = logIn();
 
     clock.advance(Duration.ofHours(7));
     assertThat(list(first, withoutIdTokens).code()).isEqualTo(200);
-    assertThat(list(first, withoutRefreshToken).code()).isEqualTo(200);
     clock.advance(Duration.ofHours(1));
     assertThat(list(first, withoutIdTokens).code()).isEqualTo(401);
-    assertThat(list(first, withoutRefreshToken).code()).isEqualTo(401);
+  }
+
+  @Test
+  void aLoginWithoutARefreshTokenEndsWithItsIdToken() {
+    issuer.behavior.givesRefreshTokens = false;
+    issueIdTokensFor(Duration.ofHours(1));
+    String token = logIn();
+
+    clock.advance(Duration.ofMinutes(59));
+    assertThat(list(first, token).code()).isEqualTo(200);
+    clock.advance(Duration.ofMinutes(1));
+    assertThat(list(first, token).code()).isEqualTo(401);
+  }
+
+  /** One test, since the second gateway remembers what the issuer needs. */
+  @Test
+  void theWebUiAsksForOfflineAccessOnlyIfItGetsNoRefreshTokenWithout() {
+    issueIdTokensFor(Duration.ofHours(1));
+    Reply plain = startAt(second, "");
+    assertThat(locationOf(plain)).doesNotContain("offline_access");
+    assertThat(locationOf(visitIssuer(plain, CODE))).startsWith("/#signin=");
+
+    issuer.behavior.needsOfflineAccess = true;
+    Reply repeated = visitIssuer(startAt(second, ""), CODE);
+    assertThat(locationOf(repeated)).contains("offline_access");
+    Browser browser = browserAfter(visitIssuer(repeated, CODE));
+    clock.advance(Duration.ofHours(2));
+    assertThat(browser.list(first, "default").code()).isEqualTo(200);
+    assertThat(issuer.behavior.refreshedScopes).contains("openid", "offline_access");
+
+    Reply later = startAt(second, "?prompt=login");
+    assertThat(locationOf(later)).contains("offline_access");
+    Reply fallback = visitIssuer(later, "error=invalid_scope");
+    assertThat(locationOf(fallback)).contains("prompt=login").doesNotContain("offline_access");
+    assertThat(
+            browserAfter(visitIssuer(fallback, CODE))
+                .send(first, "GET", "/auth/session")
+                .body()
+                .toString())
+        .contains("\"renews\":false");
+  }
+
+  private static Reply startAt(GatewayClient gateway, String query) {
+    return gateway.send("GET", "/auth/oidc/start" + query, null, null);
+  }
+
+  /** Follows a redirect to the issuer, whose answer replaces the code. */
+  private Reply visitIssuer(Reply redirect, String answer) {
+    String callback =
+        issuer.authorize(locationOf(redirect), Map.of()).replaceFirst("code=[^&]*", answer);
+    return second.send("GET", callback.replace(PAGE, ""), null, null, "Cookie", cookieOf(redirect));
+  }
+
+  private Browser browserAfter(Reply redirect) {
+    return browserOf(signIn(first, "link", locationOf(redirect).replace("/#signin=", "")));
   }
 
   @Test

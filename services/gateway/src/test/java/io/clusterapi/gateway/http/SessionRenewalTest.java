@@ -212,6 +212,24 @@ class SessionRenewalTest extends TwoGateways {
     assertThat(statusAt(first)).isEqualTo(401);
   }
 
+  @Test
+  void withoutARefreshTokenASessionEndsWithItsIdTokenOrItsLife() {
+    issuer.behavior.givesRefreshTokens = false;
+    issueIdTokensFor(Duration.ofHours(1));
+    Browser hour = signInAtIssuer();
+    issueIdTokensFor(Duration.ofDays(1));
+    Browser day = signInAtIssuer();
+
+    clock.advance(Duration.ofMinutes(59));
+    assertThat(hour.list(first, "default").code()).isEqualTo(200);
+    clock.advance(Duration.ofMinutes(1));
+    assertThat(hour.list(first, "default").code()).isEqualTo(401);
+    clock.advance(Duration.ofHours(7).minusMinutes(1));
+    assertThat(day.list(first, "default").code()).isEqualTo(200);
+    clock.advance(Duration.ofMinutes(1));
+    assertThat(day.list(first, "default").code()).isEqualTo(401);
+  }
+
   private void failRefreshes(int status, String error) {
     issuer.behavior.refreshError = error;
     issuer.behavior.refreshStatus = status;

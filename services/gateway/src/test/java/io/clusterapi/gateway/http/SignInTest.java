@@ -230,18 +230,6 @@ class SignInTest extends TwoGateways {
   }
 
   @Test
-  void withoutARefreshTokenASessionLastsItsLifeAndTheGatewayWarnsOnce() {
-    Browser browser = signInAtIssuer();
-    signInAtIssuer();
-
-    clock.advance(Duration.ofHours(8).minusSeconds(1));
-    assertThat(browser.list(first, "default").code()).isEqualTo(200);
-    clock.advance(Duration.ofSeconds(1));
-    assertThat(browser.list(first, "default").code()).isEqualTo(401);
-    assertThat(log).filteredOn(line -> line.contains("does not issue refresh tokens")).hasSize(1);
-  }
-
-  @Test
   void withoutAClientOfItsOwnTheCommandLineUsesTheWebUisAndItsSecret() {
     JsonNode flow = first.send("POST", "/auth/login/start", null, "{\"port\":8000}").body();
     String code =

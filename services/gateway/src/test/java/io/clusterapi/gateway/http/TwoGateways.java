@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.jose4j.jwt.NumericDate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -131,6 +132,20 @@ abstract class TwoGateways {
 
   Reply administer(String user, boolean revoke) {
     return first.post(USER_SESSIONS, "{\"user\":\"%s\",\"revoke\":%s}".formatted(user, revoke));
+  }
+
+  /**
+   * Makes the issuer's ID tokens valid in real time, and moves the gateways' clock to that time.
+   */
+  void issueIdTokensFor(Duration life) {
+    Instant now = Instant.now();
+    if (now.isAfter(clock.instant())) {
+      clock.advance(Duration.between(clock.instant(), now));
+    }
+    issuer.behavior.claims =
+        claims ->
+            claims.setExpirationTime(
+                NumericDate.fromSeconds(clock.instant().plus(life).getEpochSecond()));
   }
 
   Browser signInAtIssuer() {

@@ -147,7 +147,7 @@ record CommandLineLogin(
         .find(user)
         .compose(visible ->
             store
-                .start(token, user, "", identity.renewal(), life)
+                .start(token, identity, "", life)
                 .map(session -> {
                   AuthRoutes.audit(accessLog, user, "create", "sessions", 201);
                   return new Answer(

@@ -46,6 +46,7 @@ import io.vertx.core.http.RequestOptions;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import net.minidev.json.JSONObject;
 import org.jboss.logging.Logger;
@@ -87,8 +88,12 @@ final class IssuerGrants {
     }
   }
 
-  /** The issuer's answer to a grant. */
-  record Tokens(Optional<String> idToken, Optional<String> refreshToken) {
+  /**
+   * The issuer's answer to a grant.
+   *
+   * @param scopes the granted scopes, if the issuer lists them with {@code openid}
+   */
+  record Tokens(Optional<String> idToken, Optional<String> refreshToken, Optional<String> scopes) {
     @Override
     public String toString() {
       return "Tokens[redacted]";
@@ -133,12 +138,21 @@ final class IssuerGrants {
         client,
         new AuthorizationCodeGrant(
             new AuthorizationCode(code), URI.create(callback), verifierOf(flow)),
-        Optional.empty());
+        _ -> {});
   }
 
-  Future<Tokens> refresh(OidcClient client, String refreshToken) {
+  /** Without the scopes of the sign-in, Okta may omit the groups from the new ID token. */
+  Future<Tokens> refresh(OidcClient client, Renewal renewal) {
     return requestTokens(
-        client, new RefreshTokenGrant(new RefreshToken(refreshToken)), Optional.empty());
+        client,
+        new RefreshTokenGrant(new RefreshToken(renewal.refreshToken())),
+        request -> request.scope(Scope.parse(renewal.scopes())));
+  }
+
+  /** Whether the issuer offers {@code offline_access}, and the client does not yet ask for it. */
+  Future<Boolean> canAddOfflineAccess(OidcClient client) {
+    return discover()
+        .map(known -> !scopeOf(client.withOffline(), known).equals(scopeOf(client, known)));
   }
 
   /** Keycloak demands PKCE in this flow too, if the client has it. Other issuers ignore it. */
@@ -171,11 +185,13 @@ final class IssuerGrants {
 
   Future<Tokens> redeemDeviceCode(OidcClient client, Secret flow, String deviceCode) {
     return requestTokens(
-        client, new DeviceCodeGrant(new DeviceCode(deviceCode)), Optional.of(verifierOf(flow)));
+        client,
+        new DeviceCodeGrant(new DeviceCode(deviceCode)),
+        request -> request.customParameter("code_verifier", verifierOf(flow).getValue()));
   }
 
   private Future<Tokens> requestTokens(
-      OidcClient client, AuthorizationGrant grant, Optional<CodeVerifier> extraVerifier) {
+      OidcClient client, AuthorizationGrant grant, Consumer<TokenRequest.Builder> extras) {
     return discover()
         .compose(known ->
             post(
@@ -187,8 +203,7 @@ final class IssuerGrants {
                       credentials.isPresent()
                           ? new TokenRequest.Builder(endpoint, credentials.get(), grant)
                           : new TokenRequest.Builder(endpoint, new ClientID(client.id()), grant);
-                  extraVerifier.ifPresent(
-                      verifier -> request.customParameter("code_verifier", verifier.getValue()));
+                  extras.accept(request);
                   return request.build().toHTTPRequest();
                 },
                 IssuerGrants::parseTokens));
@@ -198,7 +213,9 @@ final class IssuerGrants {
     OIDCTokens tokens = OIDCTokens.parse(json);
     return new Tokens(
         Optional.ofNullable(tokens.getIDTokenString()),
-        Optional.ofNullable(tokens.getRefreshToken()).map(Token::getValue));
+        Optional.ofNullable(tokens.getRefreshToken()).map(Token::getValue),
+        Optional.ofNullable(json.getAsString("scope"))
+            .filter(scopes -> Scope.parse(scopes).contains(OIDCScopeValue.OPENID)));
   }
 
   private <T> Future<T> post(

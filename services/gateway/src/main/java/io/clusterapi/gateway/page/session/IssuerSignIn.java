@@ -1,30 +1,34 @@
 package io.clusterapi.gateway.page.session;
 
+import com.nimbusds.jwt.JWTParser;
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.page.session.IssuerGrants.Denied;
 import io.clusterapi.gateway.page.session.IssuerGrants.Tokens;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
+import java.text.ParseException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jboss.logging.Logger;
 
 /** Turns the issuer's answer at the end of a flow into the content of a session. */
 final class IssuerSignIn {
-  private static final Logger LOG = Logger.getLogger(IssuerSignIn.class);
-
   private final String issuer;
   private final OidcClient client;
   private final Authentication authentication;
   private final Clock clock;
-  private final AtomicBoolean warned = new AtomicBoolean();
 
   /**
    * @param renewal empty if the issuer gave no refresh token
+   * @param limit without a refresh token, the time at which the ID token expires
    */
-  record Identity(User user, Optional<Renewal> renewal) {}
+  record Identity(User user, Optional<Renewal> renewal, Optional<Instant> limit) {
+    /** A user who did not sign in at the issuer. */
+    static Identity of(User user) {
+      return new Identity(user, Optional.empty(), Optional.empty());
+    }
+  }
 
   IssuerSignIn(String issuer, OidcClient client, Authentication authentication, Clock clock) {
     this.issuer = issuer;
@@ -45,8 +49,7 @@ final class IssuerSignIn {
         .recover(failure ->
             Future.failedFuture(
                 failure instanceof Denied denied ? lackIdToken(denied.code()) : failure))
-        .compose(tokens ->
-            checkIdToken(tokens, nonce).map(user -> new Identity(user, renewalOf(tokens))));
+        .compose(tokens -> checkIdToken(tokens, nonce).map(user -> identify(user, tokens)));
   }
 
   private Future<User> checkIdToken(Tokens tokens, Optional<String> nonce) {
@@ -61,15 +64,22 @@ final class IssuerSignIn {
                     : failure));
   }
 
-  private Optional<Renewal> renewalOf(Tokens tokens) {
-    if (tokens.refreshToken().isEmpty() && !warned.getAndSet(true)) {
-      LOG.warnf(
-          "%s does not issue refresh tokens to client %s, so a user who is disabled at the issuer"
-              + " stays signed in for up to capi.page.session-life."
-              + " Allow refresh tokens for the client, or request the scope offline_access (see %s)",
-          issuer, client.id(), client.settings());
+  private Identity identify(User user, Tokens tokens) {
+    Optional<Renewal> renewal =
+        tokens
+            .refreshToken()
+            .map(token -> Renewal.of(issuer, token, tokens.scopes().orElse(null), clock.instant()));
+    return new Identity(
+        user, renewal, tokens.idToken().filter(_ -> renewal.isEmpty()).map(IssuerSignIn::expiryOf));
+  }
+
+  /** The token is already verified. */
+  private static Instant expiryOf(String idToken) {
+    try {
+      return JWTParser.parse(idToken).getJWTClaimsSet().getExpirationTime().toInstant();
+    } catch (ParseException _) {
+      throw reject("The identity provider's ID token has a malformed claim.");
     }
-    return tokens.refreshToken().map(token -> Renewal.of(issuer, token, clock.instant()));
   }
 
   private ApiFailure lackIdToken(String code) {

@@ -13,6 +13,10 @@ import java.util.Optional;
 record OidcClient(
     String id, Optional<Path> secretFile, String scopes, boolean offline, String settings) {
 
+  OidcClient withOffline() {
+    return new OidcClient(id, secretFile, scopes, true, settings);
+  }
+
   /** Reads the file each time, since the secret may be renewed. Blocks. */
   Optional<String> readSecret() {
     return secretFile.map(SignInSettings::readSecret);

@@ -8,6 +8,7 @@ import java.time.Instant;
  * milliseconds.
  *
  * @param issuer the only server that may get the refresh token
+ * @param scopes those that the issuer granted at the sign-in; null if they are not known
  * @param startedAt the time of the sign-in
  * @param dueAt the time from which a gateway may claim the next attempt
  * @param claimed whether a gateway is asking the issuer. It has until {@code dueAt}.
@@ -15,6 +16,7 @@ import java.time.Instant;
 record Renewal(
     String issuer,
     String refreshToken,
+    String scopes,
     long startedAt,
     long confirmedAt,
     long dueAt,
@@ -28,9 +30,9 @@ record Renewal(
   private static final Duration CLAIM = Duration.ofSeconds(45);
   private static final Duration RETRY = Duration.ofSeconds(10);
 
-  static Renewal of(String issuer, String refreshToken, Instant now) {
+  static Renewal of(String issuer, String refreshToken, String scopes, Instant now) {
     long at = now.toEpochMilli();
-    return new Renewal(issuer, refreshToken, at, at, at + INTERVAL.toMillis(), false);
+    return new Renewal(issuer, refreshToken, scopes, at, at, at + INTERVAL.toMillis(), false);
   }
 
   boolean isDue(Instant now) {
@@ -44,7 +46,7 @@ record Renewal(
 
   Renewal claim(Instant now) {
     return new Renewal(
-        issuer, refreshToken, startedAt, confirmedAt, now.plus(CLAIM).toEpochMilli(), true);
+        issuer, refreshToken, scopes, startedAt, confirmedAt, now.plus(CLAIM).toEpochMilli(), true);
   }
 
   /**
@@ -52,16 +54,23 @@ record Renewal(
    */
   Renewal confirm(Instant asked) {
     long at = asked.toEpochMilli();
-    return new Renewal(issuer, refreshToken, startedAt, at, at + INTERVAL.toMillis(), false);
+    return new Renewal(
+        issuer, refreshToken, scopes, startedAt, at, at + INTERVAL.toMillis(), false);
   }
 
   Renewal postpone(Instant now) {
     return new Renewal(
-        issuer, refreshToken, startedAt, confirmedAt, now.plus(RETRY).toEpochMilli(), false);
+        issuer,
+        refreshToken,
+        scopes,
+        startedAt,
+        confirmedAt,
+        now.plus(RETRY).toEpochMilli(),
+        false);
   }
 
   Renewal withRefreshToken(String rotated) {
-    return new Renewal(issuer, rotated, startedAt, confirmedAt, dueAt, claimed);
+    return new Renewal(issuer, rotated, scopes, startedAt, confirmedAt, dueAt, claimed);
   }
 
   @Override

@@ -71,8 +71,8 @@ record SessionRenewer(
 
   /** Returns the next content of the session; empty if it must end. Never fails. */
   private Future<Optional<Ticket>> ask(Ticket ticket, Instant asked) {
-    return Future.succeededFuture(ticket.renewal().orElseThrow().refreshToken())
-        .compose(token -> grants.refresh(client, token))
+    return Future.succeededFuture(ticket.renewal().orElseThrow())
+        .compose(renewal -> grants.refresh(client, renewal))
         .compose(tokens -> accept(ticket, tokens, asked))
         .otherwise(failure -> {
           if (failure instanceof Denied denied) {

@@ -69,7 +69,9 @@ public final class SessionRoutes {
             accessLog,
             newTickets(Purpose.LINK),
             sessions,
-            client.map(known -> new CodeFlow(signIns.orElseThrow(), newSignIn(known))))
+            client.map(known ->
+                new CodeFlow(
+                    signIns.orElseThrow(), newSignIn(known), settings.hasCommandLineClient())))
         .mount(router);
   }
 

@@ -1,6 +1,6 @@
 package io.clusterapi.gateway.page.session;
 
-import io.clusterapi.gateway.access.User;
+import io.clusterapi.gateway.page.session.IssuerSignIn.Identity;
 import io.clusterapi.gateway.page.session.Tickets.Row;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
@@ -74,10 +74,9 @@ final class SessionStore {
     this.clock = clock;
   }
 
-  Future<Ticket> start(
-      Secret secret, User user, String token, Optional<Renewal> renewal, Duration life) {
+  Future<Ticket> start(Secret secret, Identity identity, String token, Duration life) {
     return tickets
-        .issue(secret, user, token, renewal, life)
+        .issue(secret, identity, token, life)
         .map(row -> remember(secret, Optional.of(row)).orElse(row).ticket());
   }
 

@@ -3,6 +3,7 @@ package io.clusterapi.gateway.page.session;
 import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.SessionUsers;
 import io.clusterapi.gateway.access.User;
+import io.clusterapi.gateway.page.session.IssuerSignIn.Identity;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.vertx.core.Future;
 import io.vertx.core.http.CookieSameSite;
@@ -32,12 +33,11 @@ public final class Sessions implements SessionUsers {
   }
 
   /** Stores a session, and sets its cookie in the response. */
-  Future<Started> start(
-      HttpServerRequest request, User user, String token, Optional<Renewal> renewal) {
+  Future<Started> start(HttpServerRequest request, Identity identity, String token) {
     Secret cookie = Secret.random();
     Secret key = Secret.random();
     return store
-        .start(join(cookie, key.text()), user, token, renewal, life)
+        .start(join(cookie, key.text()), identity, token, life)
         .map(ticket -> {
           COOKIE.set(request, cookie, life);
           return new Started(ticket, key);

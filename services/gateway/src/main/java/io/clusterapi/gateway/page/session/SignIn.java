@@ -9,6 +9,7 @@ import io.clusterapi.gateway.access.Authentication;
 import io.clusterapi.gateway.access.SessionUsers;
 import io.clusterapi.gateway.access.User;
 import io.clusterapi.gateway.api.Answer;
+import io.clusterapi.gateway.page.session.IssuerSignIn.Identity;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.http.protocol.RequestBody;
 import io.vertx.core.Future;
@@ -72,7 +73,7 @@ record SignIn(
     String token = Authentication.readBearerToken(request).orElse("");
     return RequestBody.read(request, AuthRoutes.MAX_BODY)
         .compose(_ -> authentication.authenticate(request))
-        .compose(user -> links.issue(secret, user, token, Optional.empty(), LINK_LIFE))
+        .compose(user -> links.issue(secret, Identity.of(user), token, LINK_LIFE))
         .map(Tickets.Row::ticket)
         .map(link -> {
           audit(link.user(), "create", "links", 201);
@@ -89,9 +90,10 @@ record SignIn(
     Secret secret = Secret.random();
     return redirect(
         request,
-        flow.finish(request, settings.urlFor(request) + CALLBACK)
-            .compose(known -> links.issue(secret, known.user(), "", known.renewal(), LINK_LIFE))
-            .map(pathOf(secret)));
+        flow.finish(
+            request,
+            settings.urlFor(request) + CALLBACK,
+            known -> links.issue(secret, known, "", LINK_LIFE).map(pathOf(secret))));
   }
 
   private Future<Answer> signIn(HttpServerRequest request) {
@@ -116,7 +118,7 @@ record SignIn(
                     "Unauthorized",
                     "This link was already used, or has expired. To get a new link, run ./capi page.")))
         .compose(sessions::checkToken)
-        .compose(link -> startSession(request, link.user(), link.token(), link.renewal()));
+        .compose(link -> startSession(request, link.identity(), link.token()));
   }
 
   private Future<Answer> useToken(HttpServerRequest request, String token) {
@@ -129,7 +131,7 @@ record SignIn(
                 failure instanceof ApiFailure refused && refused.code() == 401
                     ? explainRejection(token, refused)
                     : failure))
-        .compose(known -> startSession(request, known, token, Optional.empty()));
+        .compose(known -> startSession(request, Identity.of(known), token));
   }
 
   /** Only a JWT has a cause: the gateway knows nothing about another token that it rejects. */
@@ -140,13 +142,13 @@ record SignIn(
             : "This token is invalid, or has expired.");
   }
 
-  private Future<Answer> startSession(
-      HttpServerRequest request, User user, String token, Optional<Renewal> renewal) {
+  private Future<Answer> startSession(HttpServerRequest request, Identity identity, String token) {
+    User user = identity.user();
     return namespaces
         .find(user)
         .compose(visible ->
             sessions
-                .start(request, user, token, renewal)
+                .start(request, identity, token)
                 .map(started -> {
                   audit(user, "create", "sessions", 201);
                   return new Answer(

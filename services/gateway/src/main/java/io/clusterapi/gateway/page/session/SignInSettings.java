@@ -62,6 +62,11 @@ public record SignInSettings(
         "capi.oidc.client-id, capi.oidc.client-secret-file and capi.oidc.scopes");
   }
 
+  /** Whether the command line has a client of its own. */
+  boolean hasCommandLineClient() {
+    return issuer.filter(oidc -> !commandLineClient(oidc).id().equals(oidc.clientId())).isPresent();
+  }
+
   /** A separate client is public. Without one, the command line uses the web UI's client. */
   OidcClient commandLineClient(OidcSettings oidc) {
     String id = oidc.cliClientId().orElse(oidc.clientId());

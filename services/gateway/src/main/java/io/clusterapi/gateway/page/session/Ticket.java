@@ -2,6 +2,7 @@ package io.clusterapi.gateway.page.session;
 
 import io.clusterapi.gateway.access.Profile;
 import io.clusterapi.gateway.access.User;
+import io.clusterapi.gateway.page.session.IssuerSignIn.Identity;
 import io.clusterapi.model.Mapper;
 import java.io.IOException;
 import java.time.Instant;
@@ -22,8 +23,10 @@ import org.jose4j.lang.JoseException;
  * @param token the bearer token that identified the user; empty if none did. Each request checks it
  *     again, so that a session does not outlive it.
  * @param renewal present if the issuer gave a refresh token
+ * @param limit the latest end of a session that nothing renews. A link hands it to its session.
  */
-record Ticket(User user, String token, Instant expires, Optional<Renewal> renewal) {
+record Ticket(
+    User user, String token, Instant expires, Optional<Renewal> renewal, Optional<Instant> limit) {
   /** Release 0.7 writes neither a profile nor a renewal, and ignores both. */
   private record Stored(
       String name,
@@ -34,18 +37,23 @@ record Ticket(User user, String token, Instant expires, Optional<Renewal> renewa
       String token,
       long expires,
       Profile profile,
-      Renewal renewal) {}
+      Renewal renewal,
+      Long limit) {}
+
+  Identity identity() {
+    return new Identity(user, renewal, limit);
+  }
 
   Ticket with(User current) {
-    return new Ticket(current, token, expires, renewal);
+    return new Ticket(current, token, expires, renewal, limit);
   }
 
   Ticket with(Renewal next) {
-    return new Ticket(user, token, expires, Optional.of(next));
+    return new Ticket(user, token, expires, Optional.of(next), limit);
   }
 
-  Ticket expiringBy(Instant limit) {
-    return limit.isBefore(expires) ? new Ticket(user, token, limit, renewal) : this;
+  Ticket expiringBy(Instant end) {
+    return end.isBefore(expires) ? new Ticket(user, token, end, renewal, limit) : this;
   }
 
   /** Encrypts the ticket, so that only the holder of the secret can have it read. */
@@ -60,7 +68,8 @@ record Ticket(User user, String token, Instant expires, Optional<Renewal> renewa
             token,
             expires.getEpochSecond(),
             user.profile(),
-            renewal.orElse(null));
+            renewal.orElse(null),
+            limit.map(Instant::getEpochSecond).orElse(null));
     JsonWebEncryption encryption = newEncryption(secret);
     encryption.setAlgorithmHeaderValue(KeyManagementAlgorithmIdentifiers.DIRECT);
     encryption.setEncryptionMethodHeaderParameter(
@@ -93,7 +102,8 @@ record Ticket(User user, String token, Instant expires, Optional<Renewal> renewa
               user,
               stored.token() == null ? "" : stored.token(),
               Instant.ofEpochSecond(stored.expires()),
-              Optional.ofNullable(stored.renewal())));
+              Optional.ofNullable(stored.renewal()),
+              Optional.ofNullable(stored.limit()).map(Instant::ofEpochSecond)));
     } catch (JoseException | IOException _) {
       return Optional.empty();
     }

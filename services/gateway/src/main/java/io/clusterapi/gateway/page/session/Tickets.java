@@ -2,11 +2,13 @@ package io.clusterapi.gateway.page.session;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.gateway.access.User;
+import io.clusterapi.gateway.page.session.IssuerSignIn.Identity;
 import io.clusterapi.http.protocol.ApiFailure;
 import io.clusterapi.model.Mapper;
 import io.vertx.core.Future;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -67,13 +69,11 @@ final class Tickets {
   }
 
   /** Stores a new ticket, which only this secret finds and opens. */
-  Future<Row> issue(
-      Secret secret, User user, String token, Optional<Renewal> renewal, Duration life) {
-    Row row =
-        Row.seal(
-            new Ticket(
-                user, token, clock.instant().plus(life).truncatedTo(ChronoUnit.SECONDS), renewal),
-            secret);
+  Future<Row> issue(Secret secret, Identity identity, String token, Duration life) {
+    User user = identity.user();
+    Instant end = clock.instant().plus(life).truncatedTo(ChronoUnit.SECONDS);
+    Ticket ticket = new Ticket(user, token, end, identity.renewal(), identity.limit());
+    Row row = Row.seal(identity.limit().map(ticket::expiringBy).orElse(ticket), secret);
     ObjectNode request =
         newRequest("put", secret)
             .put("holder", purpose.holderOf(user.origin(), user.name()))
