@@ -15,9 +15,7 @@ Local stack:
   capi.local.restore.port:
     default: '`18090`'
     meaning: The loopback port on which controlplane-svc serves etcd snapshots to the gateway. It is used when `capi.external-url` is set.
-  capi.external-proxy:
-    default: '`none`'
-    meaning: 'Where a [reverse proxy](../guide/external-access.md#behind-a-reverse-proxy) terminates TLS for `capi.external-url`: `none`, `local` or `remote`.'
+  capi.external-proxy: 'Where a [reverse proxy](../guide/external-access.md#behind-a-reverse-proxy) terminates TLS for `capi.external-url`: `none`, `local` or `remote`.'
   capi.external-ca-file: PEM file with the CA that signed your own server certificate or your proxy's certificate. Generated kubeconfigs and client settings use this CA.
   capi.local.server-address: The IP address or DNS name at which an installation's [other servers](../guide/high-availability.md) reach this server.
   capi.local.start-timeout: Startup timeout of a process, in seconds. A process that is still busy is allowed ten times as long.

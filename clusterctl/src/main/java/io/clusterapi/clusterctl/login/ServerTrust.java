@@ -7,18 +7,22 @@ import io.clusterapi.certificates.Signers;
 import io.clusterapi.clusterctl.Failure;
 import java.net.Socket;
 import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509TrustManager;
 
 /**
  * Decides which CA verifies the gateway. An unknown CA needs the user's consent, by its fingerprint
- * or by an answer.
+ * or by an answer. With a fingerprint, only that CA counts.
  *
  * @param remembered the CA of an earlier login to this server, as PEM
  * @param expected the value of {@code --ca-fingerprint}
@@ -32,13 +36,21 @@ public record ServerTrust(
 
   /** Returns the CA as PEM; empty if the computer's own authorities verify the server. */
   public Optional<String> establish() {
+    if (expected.isPresent()) {
+      return Optional.of(pin(expected.get()));
+    }
     if (remembered.isPresent() && verifies(remembered)) {
       return remembered;
     }
     if (verifies(Optional.empty())) {
       return Optional.empty();
     }
-    X509Certificate authority = fetchAuthority();
+    X509Certificate authority =
+        fetchPresented()
+            .findSigner()
+            .orElseThrow(() ->
+                new LoginApi.Untrusted(
+                    server, "this computer does not trust the CA that signed the certificate"));
     Optional<String> pem = Optional.of(Pem.encode(authority));
     check(server, pem);
     approve(authority);
@@ -59,19 +71,62 @@ public record ServerTrust(
     }
   }
 
-  private X509Certificate fetchAuthority() {
+  /** The CA with this fingerprint, as PEM. Fails unless that CA verifies the server. */
+  private String pin(Fingerprint wanted) {
+    Presented presented = fetchPresented();
+    List<X509Certificate> matching =
+        Stream.of(
+                presented.offered(),
+                presented.chain(),
+                parse(remembered.orElse("")),
+                systemAuthorities())
+            .flatMap(List::stream)
+            .filter(candidate -> Fingerprint.of(candidate).equals(wanted))
+            .toList();
+    String pem =
+        Signers.find(presented.chain(), matching)
+            .map(Pem::encode)
+            .orElseThrow(() ->
+                new Failure(
+                    "The CA of %s has %s, which does not match --ca-fingerprint."
+                        .formatted(
+                            server,
+                            presented
+                                .findSigner()
+                                .map(signer -> "the fingerprint " + Fingerprint.of(signer))
+                                .orElse("another fingerprint")),
+                    "Someone may be intercepting the connection. Check the URL, and ask your administrator."));
+    check(server, Optional.of(pem));
+    return pem;
+  }
+
+  /** What a server claims before anything has verified it. */
+  private record Presented(List<X509Certificate> chain, List<X509Certificate> offered) {
+    Optional<X509Certificate> findSigner() {
+      return Signers.find(chain, offered).or(() -> Signers.find(chain, List.of(chain.getLast())));
+    }
+  }
+
+  private Presented fetchPresented() {
     ChainReader reader = new ChainReader();
     String offered =
         new LoginApi(server, Optional.of(reader)).describe().path("certificateAuthority").asText();
-    List<X509Certificate> candidates = new ArrayList<>(parseOffered(offered));
-    candidates.add(reader.chain.getLast());
-    return Signers.find(reader.chain, candidates)
-        .orElseThrow(() ->
-            new LoginApi.Untrusted(
-                server, "this computer does not trust the CA that signed the certificate"));
+    return new Presented(reader.chain, parse(offered));
   }
 
-  private static List<X509Certificate> parseOffered(String pem) {
+  /** A server need not send the root of a public CA. */
+  private static List<X509Certificate> systemAuthorities() {
+    try {
+      TrustManagerFactory managers =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      managers.init((KeyStore) null);
+      return List.of(((X509TrustManager) managers.getTrustManagers()[0]).getAcceptedIssuers());
+    } catch (GeneralSecurityException _) {
+      return List.of();
+    }
+  }
+
+  private static List<X509Certificate> parse(String pem) {
     try {
       return Pem.certificates(pem);
     } catch (PemException _) {
@@ -81,15 +136,6 @@ public record ServerTrust(
 
   private void approve(X509Certificate authority) {
     Fingerprint found = Fingerprint.of(authority);
-    if (expected.isPresent()) {
-      if (!expected.get().equals(found)) {
-        throw new Failure(
-            "The CA of %s has the fingerprint %s, which does not match --ca-fingerprint."
-                .formatted(server, found),
-            "Someone may be intercepting the connection. Check the URL, and ask your administrator.");
-      }
-      return;
-    }
     String finding =
         "%s has a certificate from %s, with the fingerprint %s."
             .formatted(

@@ -126,6 +126,18 @@ class LoginTest {
   }
 
   @Test
+  void aFingerprintIsComparedEvenIfAKnownCaVerifiesTheServer() {
+    assertThat(run("login", url, PIN)).isZero();
+    posted.clear();
+    offered = OTHER;
+
+    assertThat(run("login", url, "--ca-fingerprint=" + fingerprintOf(OTHER))).isOne();
+    assertThat(output.toString()).contains("does not match --ca-fingerprint");
+    assertThat(posted).isEmpty();
+    assertThat(run("login", url, PIN)).isZero();
+  }
+
+  @Test
   void theRightCaIsNotEnoughForAServerThatItDidNotCertify() throws IOException {
     Path file = Files.writeString(home.resolve("ca.crt"), CA.certificatePem());
     for (CertificateAuthority signer : List.of(OTHER, CA)) {

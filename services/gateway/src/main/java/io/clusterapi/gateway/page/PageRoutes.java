@@ -51,6 +51,7 @@ public class PageRoutes {
       @ConfigProperty(name = "capi.oidc.cli-scopes") Optional<String> cliScopes,
       @ConfigProperty(name = "capi.oidc.cli-session-life", defaultValue = "168H") Duration cliLife,
       @ConfigProperty(name = "capi.external-ca-file") Optional<String> externalCa,
+      @ConfigProperty(name = "capi.external-proxy", defaultValue = "none") String proxy,
       @ConfigProperty(name = "capi.gateway.tls.certificate") Optional<String> certificate,
       @ConfigProperty(name = "capi.gateway.client-ca") Optional<String> ownCa) {
     this.vertx = vertx;
@@ -72,7 +73,8 @@ public class PageRoutes {
                 cliLife,
                 externalCa.map(Path::of),
                 certificate.map(Path::of),
-                ownCa.map(Path::of)));
+                ownCa.map(Path::of),
+                !proxy.strip().equalsIgnoreCase("none")));
   }
 
   /**

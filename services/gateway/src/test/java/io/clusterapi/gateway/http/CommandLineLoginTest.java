@@ -37,6 +37,13 @@ class CommandLineLoginTest extends TwoGateways {
     assertThat(target.path("url").asText()).isEqualTo(PAGE);
     assertThat(Pem.certificate(target.path("certificateAuthority").asText())).isEqualTo(ca);
     assertThat(target.path("fingerprint").asText()).isEqualTo(Fingerprint.of(ca).toString());
+    assertThat(
+            first
+                .send("GET", "/auth/login", null, null, "X-Forwarded-For", "192.0.2.1")
+                .body()
+                .has("fingerprint"))
+        .as("a fingerprint that the proxy's certificate would not match")
+        .isFalse();
   }
 
   @Test

@@ -103,7 +103,8 @@ abstract class TwoGateways {
                 Duration.ofDays(7),
                 Optional.empty(),
                 Optional.of(own.resolve("server.crt")),
-                Optional.of(own.resolve("ca.crt")))),
+                Optional.of(own.resolve("ca.crt")),
+                false)),
         table,
         clock);
     return new GatewayClient(gateway);

@@ -70,13 +70,15 @@ record CommandLineLogin(
   /** The CA is public. A client trusts it only after it has checked the fingerprint. */
   private Future<Answer> describe(HttpServerRequest request) {
     ObjectNode answer = newObject().put("url", settings.urlFor(request));
+    boolean forwarded =
+        request.headers().contains("X-Forwarded-For") || request.headers().contains("Forwarded");
     return vertx
         .executeBlocking(settings.commandLine()::readAuthority, false)
         .map(authority -> {
-          authority.ifPresent(ca ->
-              answer
-                  .put("certificateAuthority", Pem.encode(ca))
-                  .put("fingerprint", Fingerprint.of(ca).toString()));
+          authority.ifPresent(ca -> answer.put("certificateAuthority", Pem.encode(ca)));
+          authority
+              .filter(_ -> settings.commandLine().knowsPublicCa(forwarded))
+              .ifPresent(ca -> answer.put("fingerprint", Fingerprint.of(ca).toString()));
           return new Answer(200, answer);
         });
   }

@@ -19,13 +19,15 @@ import java.util.Optional;
  * @param externalCa {@code capi.external-ca-file}
  * @param certificate {@code capi.gateway.tls.certificate}
  * @param ownCa {@code capi.gateway.client-ca}, which often signs that certificate too
+ * @param behindProxy whether {@code capi.external-proxy} names a proxy that terminates TLS
  */
 public record CommandLineSettings(
     Optional<String> scopes,
     Duration life,
     Optional<Path> externalCa,
     Optional<Path> certificate,
-    Optional<Path> ownCa) {
+    Optional<Path> ownCa,
+    boolean behindProxy) {
 
   /**
    * @throws IllegalStateException with the key that is wrong
@@ -35,6 +37,15 @@ public record CommandLineSettings(
       throw new IllegalStateException(
           "capi.oidc.cli-session-life: expected a minute or more, found " + life);
     }
+  }
+
+  /**
+   * Whether clients see a certificate of {@link #readAuthority}. A proxy shows one of its own.
+   *
+   * @param forwarded whether the request came through a proxy, such as an Ingress
+   */
+  boolean knowsPublicCa(boolean forwarded) {
+    return externalCa.isPresent() || !(behindProxy || forwarded);
   }
 
   /** The private CA behind the management plane's URL, if the gateway knows one. Blocks. */
