@@ -107,6 +107,8 @@ class InstallationUpgradeTest {
   private void cutPowerDuring(String command, String moment) throws IOException {
     root.run(
         "%s & until %s; do kill -0 $!; sleep 0.05; done; kill -KILL $!".formatted(command, moment));
+    // A real cloud does not lose power with the server, but the simulator flushes nothing.
+    root.run("find /var/lib/capi/data/simulator -ignore_readdir_race -exec sync {} + || true");
     server.reboot();
   }
 
@@ -120,7 +122,10 @@ class InstallationUpgradeTest {
   private void assertRuns(String release) {
     assertThat(root.run("capi status")).doesNotContain("has not finished");
     assertThat(root.run("ps -ww -o args= $(%s)".formatted(MACHINE_SVC))).contains(release);
-    root.run(KUBECTL + "wait clusters --all --for=condition=Available --timeout=300s");
+    root.run(
+        ("%1$s wait clusters --all --for=condition=Available --timeout=300s"
+                + " || { %1$s get clusters,machines -o yaml; false; }")
+            .formatted(KUBECTL));
     assertThat(root.run(MACHINES)).isEqualTo(machines);
   }
 }
