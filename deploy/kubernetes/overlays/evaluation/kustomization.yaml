@@ -4,6 +4,7 @@ kind: Kustomization
 resources: [../../base]
 components:
 - ../../components/host-api
+- ../../components/deletion-protection
 - ../../components/evaluation-servers
 - ../../components/provider-aws
 # One replica of each service. A standby is for node failures, and this cluster may have only one node.

@@ -5,6 +5,7 @@ kind: Kustomization
 resources: [../../base]
 components:
 - ../../components/host-api
+- ../../components/deletion-protection
 # Providers come first, because the Kafka and PostgreSQL components add credentials only to the services listed before them.
 - ../../components/provider-aws
 - ../../components/kafka-strimzi

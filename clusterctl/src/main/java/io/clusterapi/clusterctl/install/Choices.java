@@ -190,7 +190,7 @@ public record Choices(
 
   /** Providers come before the servers, whose components patch the Deployments before them. */
   private List<String> components() {
-    List<String> components = new ArrayList<>(List.of("host-api"));
+    List<String> components = new ArrayList<>(List.of("host-api", "deletion-protection"));
     providers.forEach(provider -> components.add("provider-" + provider));
     if (servesHelm()) {
       components.add("helm-addons");

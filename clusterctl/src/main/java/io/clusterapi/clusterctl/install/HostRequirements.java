@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** Checks that a host cluster meets the requirements, before the first change. */
 final class HostRequirements {
-  private static final int OLDEST_MINOR = 29;
+  private static final int OLDEST_MINOR = 30;
   private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,4})\\b.*");
   static final ObjectId DEFINITIONS =
       new ObjectId("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "");

@@ -225,7 +225,7 @@ public final class Remover {
     Release.render(version, ChoicesBuilder.builder(Choices.DEFAULT).bridge(true).build())
         .ids()
         .stream()
-        .filter(id -> id.group().equals("rbac.authorization.k8s.io"))
+        .filter(id -> id.group().matches("(rbac\\.authorization|admissionregistration)\\.k8s\\.io"))
         .filter(id -> !id.namespace().equals(Release.NAMESPACE))
         .forEach(host::delete);
     removeStandIns();

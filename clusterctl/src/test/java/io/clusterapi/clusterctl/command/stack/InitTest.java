@@ -103,7 +103,7 @@ class InitTest extends HostClusterTest {
         "init -i aws list-images");
     server.gitVersion = "v1.28.3";
     showUnchanging("init");
-    server.gitVersion = "v1.29.0-eks-1";
+    server.gitVersion = "v1.30.0-eks-1";
     Release.render(Version.read(), Choices.DEFAULT).objects().forEach(server::put);
     showUnchanging("init");
     server.served.remove("apps/v1");
