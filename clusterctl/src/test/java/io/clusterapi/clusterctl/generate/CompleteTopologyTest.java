@@ -12,6 +12,7 @@ import io.clusterapi.model.Kind;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.ProviderCatalog;
 import io.clusterapi.model.admission.gate.Admission;
+import io.clusterapi.model.infrastructure.vsphere.descriptor.AddonAccount;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.Manifests;
 import io.clusterapi.model.schema.FieldValidation;
@@ -110,6 +111,33 @@ class CompleteTopologyTest {
         .filteredOn(object -> object.toString().contains("of-the-provider"))
         .extracting(object -> object.at("/metadata/name").asText())
         .containsExactly("demo");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"complete", "complete-topology"})
+  void theVSphereChartsReadTheirAccountFromSecretsOfTheWorkloadCluster(String flavor) {
+    List<ObjectNode> file =
+        generate(
+            "vsphere",
+            flavor,
+            Map.of(
+                "VSPHERE_ADDONS_USERNAME", "LAB\\\\csi", "VSPHERE_ADDONS_PASSWORD", "a\\\"b #c"));
+    String charts = select(file, "HelmChartProxy", "/spec").toString();
+    String resources =
+        Manifests.value(findValues(file, "account.yaml").getFirst(), Limits.DEFAULT).asText();
+
+    assertThat(charts).doesNotContain("valuesFrom", "b #c");
+    assertThat(Manifests.readAddOn(resources, Limits.DEFAULT))
+        .filteredOn(applied -> applied.kind().equals("Secret"))
+        .hasSize(2)
+        .allSatisfy(secret -> {
+          assertThat(charts).contains(secret.tree().at("/metadata/name").asText());
+          assertThat(secret.tree().path("stringData").valueStream().map(JsonNode::asText))
+              .containsExactly("LAB\\csi", "a\"b #c");
+        });
+    assertThat(AddonAccount.findAll(file))
+        .extracting(AddonAccount::user)
+        .containsExactly("LAB\\csi");
   }
 
   @Test

@@ -237,26 +237,45 @@ spec:
 #include common/sections.yaml optional-health-check
 #begin add-ons
 ---
+# Helm keeps the values of old revisions, so the charts get only the names of these Secrets.
 apiVersion: v1
 kind: Secret
 metadata:
-  name: "@{owner}-addons"
+  name: "@{owner}-addon-account"
   namespace: "${NAMESPACE:=default}"
+type: addons.cluster.x-k8s.io/resource-set
 stringData:
-  cloud.yaml: |
-    config:
-      username: "${VSPHERE_ADDONS_USERNAME:?the add-ons need a vCenter account of their own}"
-      password: "${VSPHERE_ADDONS_PASSWORD:?the add-ons need a vCenter account of their own}"
-  # This chart puts the texts between double quotes itself, so their escapes must stay.
-  storage.yaml: |
-    global:
-      config:
-        vcenter:
-          "${VSPHERE_SERVER}":
-            user: |-
-              ${VSPHERE_ADDONS_USERNAME}
-            password: |-
-              ${VSPHERE_ADDONS_PASSWORD}
+  account.yaml: |
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: vsphere-cpi-account, namespace: kube-system}
+    stringData:
+      "${VSPHERE_SERVER}.username": "${VSPHERE_ADDONS_USERNAME:?the add-ons need a vCenter account of their own}"
+      "${VSPHERE_SERVER}.password": "${VSPHERE_ADDONS_PASSWORD:?the add-ons need a vCenter account of their own}"
+    ---
+    apiVersion: v1
+    kind: Namespace
+    metadata: {name: vmware-system-csi}
+    ---
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: vsphere-csi-account, namespace: vmware-system-csi}
+    stringData:
+      VSPHERE_USER: "${VSPHERE_ADDONS_USERNAME}"
+      VSPHERE_PASSWORD: "${VSPHERE_ADDONS_PASSWORD}"
+---
+apiVersion: addons.cluster.x-k8s.io/v1beta2
+kind: ClusterResourceSet
+metadata:
+  name: "@{owner}-addon-account"
+  namespace: "${NAMESPACE:=default}"
+spec:
+  strategy: Reconcile
+  clusterSelector:
+    matchLabels:
+      @{owner-label}: "@{owner}"
+  resources:
+  - {kind: Secret, name: "@{owner}-addon-account"}
 ---
 apiVersion: addons.cluster.x-k8s.io/v1alpha1
 kind: HelmChartProxy
@@ -275,8 +294,6 @@ spec:
   releaseName: vsphere-cpi
   namespace: kube-system
   options: {wait: true}
-  valuesFrom:
-  - {secretName: "@{owner}-addons", key: cloud.yaml}
   valuesTemplate: |
     {{- $minor := (semver .ControlPlane.spec.version).Minor }}
     {{- $tag := @{by-minor:image.cloud-provider-vsphere} }}
@@ -285,6 +302,7 @@ spec:
       tolerations: [{operator: Exists}]
     config:
       enabled: true
+      secret: {create: false, name: vsphere-cpi-account}
       vcenter: "${VSPHERE_SERVER}"
       datacenter: "${VSPHERE_DATACENTER}"
       thumbprint: "{{ .InfraCluster.spec.thumbprint | default "" | upper }}"
@@ -311,10 +329,11 @@ spec:
   releaseName: vsphere-csi
   namespace: vmware-system-csi
   options: {wait: true}
-  valuesFrom:
-  - {secretName: "@{owner}-addons", key: storage.yaml}
   valuesTemplate: |
-    controller: {replicaCount: 1}
+    controller:
+      replicaCount: 1
+      extraEnvVarsSecret: vsphere-csi-account
+      syncer: {extraEnvVarsSecret: vsphere-csi-account}
     global:
       config:
         global:

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.clusterapi.model.check.FieldRef;
 import io.clusterapi.model.manifest.Limits;
 import io.clusterapi.model.manifest.ManifestInvalid;
+import io.clusterapi.model.manifest.ManifestObject;
 import io.clusterapi.model.manifest.Manifests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  * @param field where the chart gets the user
  */
 public record AddonAccount(FieldRef field, String user) {
+  private static final String RESOURCE_SET = "addons.cluster.x-k8s.io/resource-set";
 
   /** Finds the users that the charts take from Secrets among the same objects. */
   public static List<AddonAccount> findAll(List<? extends JsonNode> objects) {
@@ -31,11 +34,41 @@ public record AddonAccount(FieldRef field, String user) {
             .valueStream()
             .flatMap(source -> readUsers(source, objects))
             .reduce((_, later) -> later)
-            .ifPresent(user ->
-                accounts.add(new AddonAccount(FieldRef.of(chart, "spec.valuesFrom"), user)));
+            .map(user -> new AddonAccount(FieldRef.of(chart, "spec.valuesFrom"), user))
+            .or(() -> findInResourceSet(chart, objects))
+            .ifPresent(accounts::add);
       }
     }
     return accounts;
+  }
+
+  /** The driver's environment may come from a Secret that a ClusterResourceSet applies. */
+  private static Optional<AddonAccount> findInResourceSet(
+      JsonNode chart, List<? extends JsonNode> objects) {
+    String values = chart.at("/spec/valuesTemplate").asText();
+    return secrets(objects)
+        .filter(secret -> secret.path("type").asText().equals(RESOURCE_SET))
+        .flatMap(AddonAccount::readResources)
+        .filter(applied -> values.contains(applied.at("/metadata/name").asText()))
+        .map(applied -> read(applied, "VSPHERE_USER"))
+        .filter(user -> !user.isEmpty())
+        .findFirst()
+        .map(user -> new AddonAccount(FieldRef.of(chart, "spec.valuesTemplate"), user));
+  }
+
+  private static Stream<JsonNode> readResources(JsonNode secret) {
+    return Stream.of("data", "stringData")
+        .flatMap(field -> secret.path(field).propertyStream())
+        .flatMap(entry -> parseResources(read(secret, entry.getKey())));
+  }
+
+  private static Stream<JsonNode> parseResources(String text) {
+    try {
+      return Manifests.readAddOn(text, Limits.DEFAULT).stream().map(ManifestObject::tree);
+    } catch (ManifestInvalid _) {
+      // The ClusterResourceSet reports malformed resources.
+      return Stream.empty();
+    }
   }
 
   /** To vCenter, {@code DOMAIN\name} and {@code name@domain} are one user, in any case. */
