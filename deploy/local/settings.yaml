@@ -6,7 +6,7 @@ Local stack:
   capi.local.port-offset: Number added to every port that is not set explicitly. For example, `100` lets a second stack run on the same machine.
   capi.local.<part>.port: Port of one component, such as `gateway` or `kafka`.
   capi.local.secure:
-    default: '`false`; always `true` on an installation'
+    default: '`true` with real clouds or Docker, otherwise `false`; always `true` on an installation'
     meaning: Whether the embedded broker, the metrics and the simulator [require credentials](installation.md#listeners).
   capi.local.kafka.external-address: '`HOST:PORT` at which [your own Kafka clients](../guide/topic-users.md) on other hosts reach the embedded broker over TLS.'
   capi.local.kafka.flush-each-write:

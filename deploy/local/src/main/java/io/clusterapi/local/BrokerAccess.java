@@ -5,7 +5,12 @@ import io.clusterapi.embedded.EmbeddedKafka;
 import io.clusterapi.local.access.AccessSettings;
 import io.clusterapi.local.access.CertificateFiles;
 import io.clusterapi.local.access.TopicEndpoint;
+import io.clusterapi.schemas.KafkaPrefix;
+import io.clusterapi.schemas.kafka.KafkaConnection;
+import io.clusterapi.text.TextFiles;
 import java.net.URI;
+import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -25,6 +30,24 @@ public record BrokerAccess(Options options) {
   /** Whether the broker was started with logins. The settings may have changed since. */
   public boolean requiresLogin() {
     return EmbeddedKafka.requiresLogin(options.state().data(Component.KAFKA));
+  }
+
+  /** What the user's own clients must change, if the broker's next start closes it to them. */
+  public Optional<String> findSwitchToLogins() {
+    boolean wasOpen = Files.isDirectory(options.state().data(Component.KAFKA)) && !requiresLogin();
+    return wasOpen && isEmbedded() && options.access().secure()
+        ? Optional.of(
+            "Kafka and the metrics will require credentials. Create a user for each of your own"
+                + " Kafka clients with ./capi topic-user create, and run ./capi prometheus config for Prometheus.")
+        : Optional.empty();
+  }
+
+  /** The launcher's client properties for the running broker, by Kafka's own keys. */
+  public Map<String, String> client(String address) {
+    Map<String, String> set = new HashMap<>(requiresLogin() ? login() : Map.of());
+    set.put(ExternalServers.BROKERS, address);
+    set.put(KafkaPrefix.SETTING, new ExternalServers(options).kafkaPrefix().value());
+    return KafkaConnection.properties(TextFiles::read, key -> Optional.ofNullable(set.get(key)));
   }
 
   /** The {@code capi.kafka.*} settings of the superuser. */

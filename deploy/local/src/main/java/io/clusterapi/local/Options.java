@@ -192,7 +192,27 @@ public record Options(
 
   /** Who can reach the stack, and under which name. */
   public AccessSettings access() {
-    return AccessSettings.read(key -> launcher.find(key).orElse(serviceSettings.get(key)));
+    Map<String, String> defaults =
+        Map.of(AccessSettings.SECURE, Boolean.toString(managesRealMachines()));
+    return AccessSettings.read(
+        key -> launcher.find(key).orElse(serviceSettings.getOrDefault(key, defaults.get(key))));
+  }
+
+  /** Whether one of its providers calls a real cloud or a container engine. */
+  public boolean managesRealMachines() {
+    return components.stream()
+        .filter(component -> component.infrastructure().isPresent())
+        .anyMatch(provider ->
+            provider.simulation().isEmpty() || !components.contains(Component.SIMULATOR));
+  }
+
+  /** The same with the providers that have run in the state directory. */
+  public Options withRememberedProviders() {
+    Options all = this;
+    for (String infrastructure : state.infrastructures()) {
+      all = all.withInfrastructure(infrastructure);
+    }
+    return all;
   }
 
   /** Whether all clusters that the stack makes are simulated. */

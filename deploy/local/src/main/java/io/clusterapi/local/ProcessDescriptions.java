@@ -6,6 +6,7 @@ import io.clusterapi.embedded.EmbeddedPostgres;
 import io.clusterapi.embedded.KafkaSettings;
 import io.clusterapi.embedded.PostgresSettings;
 import io.clusterapi.embedded.StopSignal;
+import io.clusterapi.local.access.AccessSettings;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +93,10 @@ public record ProcessDescriptions(Options options) {
       SimulatedImages.write(options);
       settings.put("capi.simulator.workload.images", options.state().simulatedImages().toString());
     }
-    if (options.access().secure()) {
+    // Only Linux names a connection's user. Elsewhere, the default must not prevent the start.
+    if (options.access().secure()
+        && (System.getProperty("os.name").equals("Linux")
+            || options.launcher().find(AccessSettings.SECURE).isPresent())) {
       settings.put("capi.simulator.owner-only", "true");
     }
     settings.putAll(options.simulatorSettings());

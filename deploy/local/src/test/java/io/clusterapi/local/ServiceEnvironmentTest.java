@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,21 @@ class ServiceEnvironmentTest {
             !ServiceEnvironment.of(component, before, pki)
                 .equals(ServiceEnvironment.of(component, after, pki)))
         .containsExactly(Component.GATEWAY);
+  }
+
+  @Test
+  void aStackRequiresCredentialsAsSoonAsItManagesAnythingReal() {
+    Options simulated =
+        Options.of(project, LocalSettings.read(project, Map.of())).withInfrastructure("aws");
+    LauncherSettings open = new LauncherSettings(Map.of("capi.local.secure", "false"));
+
+    assertThat(simulated.access().secure()).isFalse();
+    for (Options real :
+        List.of(simulated.withRealClouds(), simulated.withInfrastructure("docker"))) {
+      assertThat(ServiceEnvironment.of(Component.MACHINE, real, new ManagementPki(real.state())))
+          .containsKeys("CAPI_KAFKA_PASSWORD_FILE", "CAPI_MONITORING_TOKEN_FILE");
+      assertThat(real.withLauncher(open).access().secure()).isFalse();
+    }
   }
 
   @Test

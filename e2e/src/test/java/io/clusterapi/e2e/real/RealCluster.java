@@ -11,6 +11,7 @@ import io.clusterapi.e2e.stack.Commands;
 import io.clusterapi.e2e.stack.EventTap;
 import io.clusterapi.e2e.stack.Settings;
 import io.clusterapi.local.Component;
+import io.clusterapi.local.Options;
 import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.bootstrap.BootstrapFolder;
@@ -264,6 +265,7 @@ final class RealCluster implements DrillSite, AutoCloseable {
   /** Listens to the plane's topics. */
   EventTap tapEvents() {
     return EventTap.start(
+        Options.onFreePorts(checkout, state.root()),
         "127.0.0.1:" + new StackRecords(state).read(Component.KAFKA).orElseThrow().port());
   }
 

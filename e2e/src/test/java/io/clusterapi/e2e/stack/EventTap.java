@@ -1,10 +1,13 @@
 package io.clusterapi.e2e.stack;
 
+import io.clusterapi.local.BrokerAccess;
+import io.clusterapi.local.Options;
 import io.clusterapi.schemas.Topics;
 import io.clusterapi.simulation.kafka.Log;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,24 +32,24 @@ public final class EventTap implements AutoCloseable {
       Collections.synchronizedList(new ArrayList<>());
   private final AtomicBoolean ended = new AtomicBoolean();
   private final Thread thread;
-  private final String address;
+  private final Map<String, String> client;
 
-  private EventTap(String address) {
-    this.address = address;
+  private EventTap(Map<String, String> client) {
+    this.client = client;
     this.thread = new Thread(this::listen, "event-tap");
     thread.setDaemon(true);
   }
 
   /** Listens to the log of a simulation. */
   static EventTap of(Log log) {
-    EventTap tap = new EventTap("");
+    EventTap tap = new EventTap(Map.of());
     tap.records.addAll(log.records());
     log.listen(tap.records::add);
     return tap;
   }
 
-  public static EventTap start(String address) {
-    EventTap tap = new EventTap(address);
+  public static EventTap start(Options stack, String address) {
+    EventTap tap = new EventTap(new BrokerAccess(stack).client(address));
     tap.thread.start();
     return tap;
   }
@@ -96,14 +99,13 @@ public final class EventTap implements AutoCloseable {
   }
 
   private KafkaConsumer<String, byte[]> consumer() {
-    return new KafkaConsumer<>(
+    Map<String, Object> settings = new HashMap<>(client);
+    settings.putAll(
         Map.of(
-            ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, address,
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false",
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest",
-            ConsumerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, "500"),
-        new StringDeserializer(),
-        new ByteArrayDeserializer());
+            ConsumerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, "500"));
+    return new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer());
   }
 
   /** All records so far, in the order of each partition. */

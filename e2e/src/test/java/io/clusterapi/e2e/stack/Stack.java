@@ -56,7 +56,8 @@ public final class Stack implements AutoCloseable {
     this.local = plane == null ? LocalStack.start(options) : LocalStack.start(options, plane);
     this.api = ApiClient.of(local.kubeconfig());
     this.http = new RawApi(local);
-    this.events = plane == null ? EventTap.start(kafkaAddress()) : EventTap.of(plane.log());
+    this.events =
+        plane == null ? EventTap.start(options, kafkaAddress()) : EventTap.of(plane.log());
     this.declaredState = new DeclaredStateInvariant(this, clouds, promises);
     if (plane != null) {
       DeclaredStateInvariant.ofSimulation().add(declaredState);

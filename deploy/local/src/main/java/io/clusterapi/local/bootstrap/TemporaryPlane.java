@@ -81,11 +81,10 @@ record TemporaryPlane(StateFolder state) {
     ports.put(Component.SIMULATOR, user.ports().get(Component.SIMULATOR));
     Set<Component> core = new TreeSet<>(user.components());
     core.removeIf(component -> component.infrastructure().isPresent());
-    Options options =
-        user.withState(state).withPorts(ports).withComponents(core).withEndsWithThisJvm(false);
-    for (String infrastructure : state.infrastructures()) {
-      options = options.withInfrastructure(infrastructure);
-    }
-    return options;
+    return user.withState(state)
+        .withPorts(ports)
+        .withComponents(core)
+        .withEndsWithThisJvm(false)
+        .withRememberedProviders();
   }
 }

@@ -47,10 +47,7 @@ final class BringUp {
 
   // Running components keep their ports even if the settings have changed.
   private static Options withThoseOfBefore(Options options) {
-    Options all = options;
-    for (String infrastructure : options.state().infrastructures()) {
-      all = all.withInfrastructure(infrastructure);
-    }
+    Options all = options.withRememberedProviders();
     Map<Component, Integer> ports = new TreeMap<>(all.ports());
     StackRecords records = new StackRecords(options.state());
     if (!records.running().isEmpty()) {
@@ -71,14 +68,24 @@ final class BringUp {
   /** The stack; empty when an earlier command has started at least a part of it. */
   Optional<LocalStack> run() {
     StackRecords records = new StackRecords(options.state());
-    Set<Component> running = records.running().keySet();
-    checkBroker(running.contains(Component.KAFKA));
+    Set<Component> running = new TreeSet<>(records.running().keySet());
+    boolean closes = addsFirstRealProvider(running);
+    checkBroker(running.contains(Component.KAFKA) && !closes);
     if (new ServiceNetwork(options).address().isPresent()) {
       throw new Failure(
           "The setting "
               + ServiceNetwork.ADDRESS
               + " works only on a server that was set up with capi install.",
           "Remove " + ServiceNetwork.ADDRESS + " from the settings, or run: sudo capi install");
+    }
+    if (closes) {
+      // Only the database stays as it is. The others start again below, with credentials.
+      Set<Component> open = new TreeSet<>(running);
+      open.remove(Component.POSTGRES);
+      try (StackRecords.Lock _ = records.lock()) {
+        records.stop(open, new StopProgress(terminal));
+      }
+      running.removeAll(open);
     }
     if (running.isEmpty()) {
       SettingsHandover settings = new SettingsHandover(options.project(), options.state());
@@ -101,6 +108,15 @@ final class BringUp {
     return Optional.empty();
   }
 
+  /** Whether the running stack is open, and this command's providers end that. */
+  private boolean addsFirstRealProvider(Set<Component> running) {
+    Set<Component> recorded = new StackRecords(options.state()).recorded();
+    return running.contains(Component.KAFKA)
+        && !new BrokerAccess(options).requiresLogin()
+        && !options.withComponents(recorded).access().secure()
+        && options.access().secure();
+  }
+
   private void checkBroker(boolean runs) {
     BrokerAccess broker = new BrokerAccess(options);
     boolean secure = options.access().secure();
@@ -110,10 +126,11 @@ final class BringUp {
               .formatted(AccessSettings.SECURE, secure, !secure),
           "To apply the changed setting, stop the management plane first: ./capi down");
     }
-    if (!secure && broker.isEmbedded() && !options.components().contains(Component.SIMULATOR)) {
+    broker.findSwitchToLogins().ifPresent(terminal::line);
+    if (!secure && broker.isEmbedded() && options.managesRealMachines()) {
       terminal.line(
           ("warning: Every user of this machine can act as an administrator through the Kafka broker."
-                  + " To require authentication, set %s=true in capi.properties, and restart the management plane.")
+                  + " To require authentication, remove %s=false from your settings, and restart the management plane.")
               .formatted(AccessSettings.SECURE));
     }
   }

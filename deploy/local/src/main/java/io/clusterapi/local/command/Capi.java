@@ -197,7 +197,7 @@ public final class Capi implements Runnable {
     }
     return installation()
         .map(Installation::options)
-        .orElseGet(() -> Options.of(project, settings()));
+        .orElseGet(() -> StoredCloudChoice.asLastStarted(Options.of(project, settings())));
   }
 
   /** The output for the user. */

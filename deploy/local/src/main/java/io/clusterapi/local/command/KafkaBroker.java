@@ -8,12 +8,10 @@ import io.clusterapi.local.ExternalServers;
 import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackRecords;
-import io.clusterapi.schemas.KafkaPrefix;
 import io.clusterapi.schemas.WrongSetting;
 import io.clusterapi.schemas.kafka.KafkaConnection;
 import io.clusterapi.schemas.kafka.KafkaRefusal;
 import io.clusterapi.text.TextFiles;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -53,13 +51,7 @@ final class KafkaBroker {
   private Map<String, String> client(Capi capi, String address) {
     String key = "capi.kafka.bootstrap-servers";
     if (servers == null) {
-      BrokerAccess embedded = new BrokerAccess(Options.of(capi.project(), capi.settings()));
-      Map<String, String> login = embedded.requiresLogin() ? embedded.login() : Map.of();
-      Map<String, String> set = new HashMap<>(login);
-      set.put(key, address);
-      set.put(KafkaPrefix.SETTING, new ExternalServers(embedded.options()).kafkaPrefix().value());
-      return KafkaConnection.properties(
-          TextFiles::read, each -> Optional.ofNullable(set.get(each)));
+      return new BrokerAccess(Options.of(capi.project(), capi.settings())).client(address);
     }
     Map<String, String> set = capi.settings().handedOn();
     try {

@@ -8,6 +8,7 @@ import io.clusterapi.local.StackRecords;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.upgrade.CloudOwner;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +40,20 @@ final class StoredCloudChoice {
 
   static StoredCloudChoice of(Options options) {
     return new StoredCloudChoice(options.state(), () -> CloudOwner.readAll(options));
+  }
+
+  /** These options with the providers and clouds of the state directory's last start. */
+  static Options asLastStarted(Options options) {
+    StoredCloudChoice stored = of(options);
+    try {
+      return stored
+          .read()
+          .or(stored::ofProcesses)
+          .orElse(CloudChoice.sim)
+          .on(options.withRememberedProviders());
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot read " + stored.file(), e);
+    }
   }
 
   /**

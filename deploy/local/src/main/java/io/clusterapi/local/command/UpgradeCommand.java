@@ -3,6 +3,7 @@ package io.clusterapi.local.command;
 import io.clusterapi.clusterctl.Failure;
 import io.clusterapi.clusterctl.command.Clusterctl;
 import io.clusterapi.clusterctl.install.DataFormat;
+import io.clusterapi.local.BrokerAccess;
 import io.clusterapi.local.ExternalServers;
 import io.clusterapi.local.LocalSettings;
 import io.clusterapi.local.Options;
@@ -46,7 +47,11 @@ final class UpgradeCommand {
       return;
     }
     capi.terminal().line(settings().describe());
-    upgrade(stack().options()).plan();
+    Options options = stack().options();
+    new BrokerAccess(StoredCloudChoice.asLastStarted(options))
+        .findSwitchToLogins()
+        .ifPresent(capi.terminal()::line);
+    upgrade(options).plan();
   }
 
   @Command(

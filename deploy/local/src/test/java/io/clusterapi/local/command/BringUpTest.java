@@ -7,12 +7,14 @@ import io.clusterapi.embedded.CacheFolder;
 import io.clusterapi.embedded.ProcessIdentity;
 import io.clusterapi.embedded.ProcessRecord;
 import io.clusterapi.embedded.StartException;
+import io.clusterapi.local.BrokerAccess;
 import io.clusterapi.local.Component;
 import io.clusterapi.local.LauncherSettings;
 import io.clusterapi.local.LocalStack;
 import io.clusterapi.local.Options;
 import io.clusterapi.local.StackListener;
 import io.clusterapi.local.StackRecords;
+import io.clusterapi.local.StandInJar;
 import io.clusterapi.local.StateFolder;
 import io.clusterapi.local.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
@@ -21,10 +23,13 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,11 +62,33 @@ class BringUpTest {
     LocalStack first = bringUp().orElseThrow();
     assertThat(bringUp()).isEmpty();
     assertThat(said.toString(StandardCharsets.UTF_8))
-        .contains("The local management plane is already running.", "set capi.local.secure=true");
+        .contains("The local management plane is already running.");
     options = options.withLauncher(new LauncherSettings(Map.of("capi.local.secure", "true")));
     assertThatThrownBy(this::bringUp)
         .hasMessageContaining("the running Kafka broker was started with the value false");
     assertThat(first.isAlive(Component.KAFKA)).isTrue();
+  }
+
+  @Test
+  void theFirstRealProviderClosesARunningBrokerAndKeepsItsData() throws Exception {
+    assertThat(bringUp()).isPresent();
+    String address = "127.0.0.1:" + options.ports().get(Component.KAFKA);
+    try (Admin open = Admin.create(Map.of("bootstrap.servers", address))) {
+      open.createTopics(List.of(new NewTopic("kept", 1, (short) 1))).all().get();
+    }
+    ProcessIdentity postgres = recorded(Component.POSTGRES);
+    StandInJar.buildAs(Component.provider("docker"), project);
+    options = options.withInfrastructure("docker");
+
+    bringUp();
+
+    BrokerAccess broker = new BrokerAccess(options);
+    assertThat(broker.requiresLogin()).isTrue();
+    try (Admin admin = Admin.create(new HashMap<String, Object>(broker.client(address)))) {
+      assertThat(admin.listTopics().names().get()).contains("kept");
+    }
+    assertThat(recorded(Component.POSTGRES)).isEqualTo(postgres);
+    assertThat(said.toString(StandardCharsets.UTF_8)).contains("./capi topic-user create");
   }
 
   @Test
