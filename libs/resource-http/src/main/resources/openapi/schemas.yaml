@@ -239,7 +239,7 @@ io.clusterapi:
   FeatureLevelRequest: {description: "Without a level, nothing changes.", properties: {level: integer, force: boolean}}
   FeatureLevels:
     description: The feature level of the management plane and of each service.
-    properties: {level: integer, highest: integer, services: {additionalProperties: {properties: {level: integer, highest: integer}}}}
+    properties: {level: integer, highest: integer, services: {additionalProperties: {properties: {level: integer, highest: integer, build: integer}}}}
 
   Diagnostics:
     description: The services' part of a support bundle. Each service adds its own fields.
