@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.clusterapi.embedded.test.SharedServers;
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.deletion.ClusterSource;
+import io.clusterapi.http.deletion.DeletionGuard;
 import io.clusterapi.loop.database.Sessions;
 import io.clusterapi.loop.persistence.Journal;
 import io.clusterapi.loop.persistence.Listing;
@@ -18,6 +20,7 @@ import io.clusterapi.loop.persistence.migration.Migration;
 import io.clusterapi.model.Kinds;
 import io.clusterapi.model.Mapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.mutiny.sqlclient.Pool;
@@ -102,7 +105,8 @@ class LargeListsTest {
             "test-svc",
             Kinds.all(),
             new ModelRules(),
-            null,
+            new DeletionGuard(
+                store, ClusterSource.of(store), (_, _) -> Uni.createFrom().item(List.of())),
             InternalToken.of(ApiServer.TOKEN),
             1,
             time.withZone(ZoneOffset.UTC));

@@ -2,6 +2,7 @@ package io.clusterapi.e2e.fault.input.growth;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.clusterapi.http.InternalToken;
+import io.clusterapi.http.deletion.DeletionGuard;
 import io.clusterapi.http.serving.ModelRules;
 import io.clusterapi.http.serving.ResourceApi;
 import io.clusterapi.loop.persistence.ResourceStore;
@@ -39,15 +40,21 @@ final class SmallHeapServer {
   public static void main(String[] arguments) throws IOException {
     byte[][] otherWork = new byte[OTHER_WORK_MIB][1 << 20];
     Vertx vertx = Vertx.vertx();
+    ResourceStore store = newStore();
+    DeletionGuard withoutUsers =
+        new DeletionGuard(
+            store,
+            _ -> Uni.createFrom().item(List.of()),
+            (_, _) -> Uni.createFrom().item(List.of()));
     ResourceApi api =
         new ResourceApi(
             vertx,
-            newStore(),
+            store,
             null,
             "growth",
             Kinds.all(),
             new WithClassCheck(),
-            null,
+            withoutUsers,
             InternalToken.of(TOKEN),
             2 << 20,
             Clock.systemUTC());
