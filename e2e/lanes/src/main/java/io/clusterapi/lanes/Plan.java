@@ -13,10 +13,10 @@ import java.util.stream.IntStream;
 
 /** Chooses the parts of a run. */
 record Plan(List<TestClass> classes, Durations durations) {
-  /** CI runs one of so many shares. Raise this when balanced shares take over 40 minutes. */
+  /** CI runs one of so many shares. Raise this when balanced shares take over 45 minutes. */
   static final int SHARES = 14;
 
-  /** A run may take 40 minutes. One of them is left for its preparation, and as a reserve. */
+  /** Changed classes fill a run up to this estimate. The rest of 45 minutes is a reserve. */
   static final int CI_SECONDS = 39 * 60;
 
   private static final int PAIR_SHARES = 8;
