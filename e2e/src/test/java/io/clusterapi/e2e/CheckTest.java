@@ -145,7 +145,7 @@ docker | | v1.33.3 | v1.33.3-missing | image | spec.template.spec.backend.docker
   @CsvSource({
     "aws, ec2:RunInstances, ec2:AttachVolume",
     "azure, userAssignedIdentities/assign, attachDetachDataDisks",
-    "vsphere, Cns.Searchable, Network.Assign"
+    "vsphere, Network.Assign, Cns.Searchable"
   })
   void aClassWithAddonsGetsItsPermissions(String provider, String own, String ofAddons)
       throws IOException {
