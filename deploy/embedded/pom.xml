@@ -48,6 +48,13 @@
           <includeScope>provided</includeScope>
           <outputDirectory>${project.build.outputDirectory}/kafka-lib</outputDirectory>
           <overWriteIfNewer>true</overWriteIfNewer>
+        </configuration></execution>
+        <!-- The broker needs it too, but capi-text gives it another scope. -->
+        <execution><id>broker-yaml</id><phase>generate-resources</phase><goals><goal>copy-dependencies</goal></goals>
+        <configuration>
+          <includeArtifactIds>snakeyaml</includeArtifactIds>
+          <outputDirectory>${project.build.outputDirectory}/kafka-lib</outputDirectory>
+          <overWriteIfNewer>true</overWriteIfNewer>
         </configuration></execution></executions></plugin>
   </plugins></build>
   <profiles>

@@ -40,7 +40,8 @@ final class KafkaProgram {
       List.of(
           MAIN_FILE,
           "io/clusterapi/certificates/Pem.class",
-          "io/clusterapi/failure/PlainWords.class");
+          "io/clusterapi/failure/PlainWords.class",
+          "io/clusterapi/text/TextFiles.class");
 
   private KafkaProgram() {}
 
