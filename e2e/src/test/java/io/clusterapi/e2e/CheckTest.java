@@ -143,12 +143,12 @@ docker | | v1.33.3 | v1.33.3-missing | image | spec.template.spec.backend.docker
 
   @ParameterizedTest
   @CsvSource({
-    "aws, ec2:RunInstances, ec2:AttachVolume",
-    "azure, userAssignedIdentities/assign, attachDetachDataDisks",
-    "vsphere, Network.Assign, Cns.Searchable"
+    "aws, ec2:RunInstances, ec2:AttachVolume, permissions that the add-ons need",
+    "azure, userAssignedIdentities/assign, attachDetachDataDisks, permissions that the add-ons need|Azure accepts",
+    "vsphere, Network.Assign, Cns.Searchable, user name includes a domain"
   })
-  void aClassWithAddonsGetsItsPermissions(String provider, String own, String ofAddons)
-      throws IOException {
+  void aClassWithAddonsGetsItsPermissions(
+      String provider, String own, String ofAddons, String finding) throws IOException {
     String file = file(provider, "complete-topology");
 
     assertThat(user().clusterctl(Map.of(), file, "generate", "policy", "-f", "-").out())
@@ -156,9 +156,18 @@ docker | | v1.33.3 | v1.33.3-missing | image | spec.template.spec.backend.docker
         .doesNotContain("roleAssignments/write");
     assertThat(user().clusterctl(Map.of(), file, "generate", "policy", "-f", "-", "--addons").out())
         .contains(ofAddons);
-    assertThat(check(file, 0))
-        .containsPattern(
-            "permissions that the add-ons need|CSI driver has the required privileges|Azure accepts");
+    assertThat(check(file, 0)).containsPattern(finding);
+  }
+
+  @Test
+  void aVCenterAccountThatTheAddonsShareGetsThePrivilegesOfBoth() throws IOException {
+    String file =
+        file("vsphere", "complete-topology")
+            .replace("addons@vsphere.local", "administrator@vsphere.local");
+
+    assertThat(user().clusterctl(Map.of(), file, "generate", "policy", "-f", "-").out())
+        .contains("Cns.Searchable", "Network.Assign");
+    assertThat(check(file, 0)).contains("CSI driver has the required privileges");
   }
 
   @Test
